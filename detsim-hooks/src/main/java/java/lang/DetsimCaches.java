@@ -22,16 +22,16 @@ public final class DetsimCaches {
         }
     }
 
-    /** Precedes the read that tests whether a field is unset. */
+    /** Precedes the read that tests whether a field is unset. {@code type} is the first character of its descriptor. */
     @ForceInline
-    public static void read(Object o, int key, String field, String place) {
+    public static void read(Object o, int key, String field, String place, int type) {
         if (DetsimCalleeAccesses.worlds != 0) {
-            decide(o, key, field, place);
+            decide(o, key, field, place, type);
         }
         DetsimRaceAccesses.read(o, key, field, place);
     }
 
-    private static void decide(Object o, int key, String field, String place) {
+    private static void decide(Object o, int key, String field, String place, int type) {
         DetsimRaceClock me = o == null ? null : DetsimRaceAccesses.accessor();
         if (me == null || me.thread.world.races.draws != null) {
             return;
@@ -40,11 +40,13 @@ public final class DetsimCaches {
         me.thread.call = null;
         DetsimRaceTable races = me.thread.world.races;
         DetsimRaceAccess write = races.memory.cell(races.memory.of(o), key).onlyCacheWrite();
-        if (write != null && me.racesWith(write.clock, write.time) && !isRecomputed(races, field)) {
+        boolean misses = write != null && me.racesWith(write.clock, write.time) && !isRecomputed(races, field);
+        DetsimRaceValue unset = misses ? DetsimRaceValue.unset(races, o, field, type) : null;
+        if (write != null && unset != null) {
             var read = new DetsimRaceAccess(me, place, false, field, null);
             races.recomputed =
                     new Recomputed(new DetsimRace(field, write.describe(), read.describe()), races.recomputed);
-            me.missesCache = true;
+            me.sees = unset;
         }
         me.thread.call = call;
     }
@@ -57,30 +59,12 @@ public final class DetsimCaches {
         return each != null;
     }
 
-    /** Returns the value that such a read sees. */
+    /** Follows such a read. */
     @ForceInline
-    public static int seen(int value) {
-        return DetsimCalleeAccesses.worlds != 0 && misses() ? 0 : value;
-    }
-
-    /** Returns the value that such a read sees. */
-    @ForceInline
-    public static long seen(long value) {
-        return DetsimCalleeAccesses.worlds != 0 && misses() ? 0 : value;
-    }
-
-    /** Returns the value that such a read sees. */
-    @ForceInline
-    public static @Nullable Object seen(@Nullable Object value) {
-        return DetsimCalleeAccesses.worlds != 0 && misses() ? null : value;
-    }
-
-    private static boolean misses() {
-        DetsimRaceClock me = DetsimRaces.me();
-        if (me == null || !me.missesCache) {
-            return false;
+    public static void seen() {
+        DetsimRaceClock me = DetsimCalleeAccesses.worlds == 0 ? null : DetsimRaces.me();
+        if (me != null) {
+            DetsimStaleReads.restore(me);
         }
-        me.missesCache = false;
-        return true;
     }
 }

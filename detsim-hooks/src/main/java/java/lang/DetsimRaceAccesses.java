@@ -20,19 +20,28 @@ public final class DetsimRaceAccesses {
         }
     }
 
-    /** A field is written. */
+    /** A field is written. {@code type} is the first character of its descriptor, or {@link DetsimRaceValue#UNKNOWN}. */
     @ForceInline
-    public static void write(Object o, int key, String field, String place) {
+    public static void write(Object o, int key, String field, String place, int type) {
         if (DetsimRaces.looking != 0) {
+            beforeWrite(o, field, type);
             access(o, field, key, place, true, null);
         }
     }
 
     /** A constructor writes a field. Only stale reads depend on that. */
     @ForceInline
-    public static void initialize(Object o, int key, String field, String place) {
+    public static void initialize(Object o, int key, String field, String place, int type) {
         if (DetsimStaleReads.worlds != 0) {
+            beforeWrite(o, field, type);
             initialWrite(o, key, field, place);
+        }
+    }
+
+    private static void beforeWrite(Object o, String field, int type) {
+        DetsimRaceClock me = o == null || DetsimStaleReads.worlds == 0 ? null : DetsimRaces.me();
+        if (me != null && me.thread.world.races.draws != null) {
+            DetsimStaleReads.beforeWrite(me, o, field, type);
         }
     }
 
@@ -46,16 +55,18 @@ public final class DetsimRaceAccesses {
 
     /** A field that was found to be 0 is written, as the cache of a number would be. */
     @ForceInline
-    public static void cache(Object o, long value, int key, String field, String place) {
+    public static void cache(Object o, long value, int key, String field, String place, int type) {
         if (DetsimRaces.looking != 0) {
+            beforeWrite(o, field, type);
             access(o, field, key, place, true, value == 0 ? null : value);
         }
     }
 
     /** A field that was found to be null is written: no harm is done if others may see only the whole object, and all values are equal. */
     @ForceInline
-    public static void cache(Object o, Object value, int key, String field, String place) {
+    public static void cache(Object o, Object value, int key, String field, String place, int type) {
         if (DetsimRaces.looking != 0) {
+            beforeWrite(o, field, type);
             access(o, field, key, place, true, DetsimValueClasses.isValue(value) ? value : null);
         }
     }
@@ -96,6 +107,7 @@ public final class DetsimRaceAccesses {
             shadow.add(o, cell, new DetsimRaceAccess(me, place, writes, memory, null), cached);
         }
         me.thread.call = call;
+        DetsimStaleReads.substitute(me, o);
     }
 
     /**

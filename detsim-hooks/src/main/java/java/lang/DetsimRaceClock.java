@@ -24,8 +24,10 @@ final class DetsimRaceClock {
     int[] readsFrom;
     /** The latest object that it has received through a race without the guarantee of final fields, or null. */
     Object received;
-    /** Whether the cache that it is reading appears unset. */
-    boolean missesCache;
+    /** The latest value of the field that holds a stale value for the current read, or null. */
+    DetsimRaceValue latest;
+    /** The object of that field, or null. */
+    Object substitutedIn;
     /** Whether it has passed a release fence. */
     boolean hasReleaseFence;
     /** Whether it is in a call of {@code LockSupport.unpark} that orders nothing. */

@@ -1,10 +1,15 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import jdk.internal.vm.annotation.ForceInline;
 
 /**
- * Reads of plain fields that give an earlier value, as the memory model allows where nothing orders them after the latest write. Rewritten code
- * hands in the value of a field before it is written, and after it was read; {@link DetsimLastWrite} decides which reads are stale.
+ * Reads of plain fields that give an earlier value, as the memory model allows where nothing orders them after the latest write.
+ * {@link DetsimLastWrite} decides which reads are stale.
+ *
+ * <p>
+ * The hook before a read stores the stale value in the field, and the hook after it restores the latest one. No scheduling point lies between
+ * the two. A hook that returned the value instead would appear in HotSpot's messages for a {@code NullPointerException}, in all runs.
  */
 public final class DetsimStaleReads {
     /** The value of a read that is not stale, and of a field that nobody has written. */
@@ -15,107 +20,67 @@ public final class DetsimStaleReads {
     private DetsimStaleReads() {
     }
 
-    /** An {@code int}, or what is one on the stack, is going to be written over. */
+    /** Follows the read of a primitive field. */
     @ForceInline
-    public static void before(int value) {
+    public static void seen() {
         if (worlds != 0) {
-            keep(value);
+            finishRead();
         }
     }
 
-    /** A {@code long} is going to be written over. */
+    /** Follows the read of a reference field. */
     @ForceInline
-    public static void before(long value) {
+    public static void seen(@Nullable Object value) {
         if (worlds != 0) {
-            keep(value);
+            receive(value);
         }
     }
 
-    /** A {@code float} is going to be written over. */
-    @ForceInline
-    public static void before(float value) {
-        if (worlds != 0) {
-            keep(value);
+    private static void finishRead() {
+        DetsimRaceClock me = DetsimRaces.me();
+        if (me != null) {
+            restore(me);
+            me.readsFrom = null;
         }
     }
 
-    /** A {@code double} is going to be written over. */
-    @ForceInline
-    public static void before(double value) {
-        if (worlds != 0) {
-            keep(value);
-        }
-    }
-
-    /** A reference is going to be written over. */
-    @ForceInline
-    public static void before(Object value) {
-        if (worlds != 0) {
-            keep(value);
-        }
-    }
-
-    /** What a thread sees that has read an {@code int}, or what is one on the stack. */
-    @ForceInline
-    public static int seen(int value) {
-        return worlds != 0 && stale() instanceof Integer old ? old : value;
-    }
-
-    /** What a thread sees that has read a {@code long}. */
-    @ForceInline
-    public static long seen(long value) {
-        return worlds != 0 && stale() instanceof Long old ? old : value;
-    }
-
-    /** What a thread sees that has read a {@code float}. */
-    @ForceInline
-    public static float seen(float value) {
-        return worlds != 0 && stale() instanceof Float old ? old : value;
-    }
-
-    /** What a thread sees that has read a {@code double}. */
-    @ForceInline
-    public static double seen(double value) {
-        return worlds != 0 && stale() instanceof Double old ? old : value;
-    }
-
-    /** What a thread sees that has read a reference. */
-    @ForceInline
-    public static Object seen(Object value) {
-        return worlds == 0 ? value : reference(value);
-    }
-
-    private static Object reference(Object latest) {
+    private static void receive(@Nullable Object value) {
         DetsimRaceClock me = DetsimRaces.me();
         int[] write = me == null ? null : me.readsFrom;
-        if (write == null) {
-            return latest;
+        if (me == null || write == null) {
+            return;
         }
-        Object old = stale();
-        Object value = old == NONE ? latest : old;
+        finishRead();
         if (DetsimValueClasses.hasFinalReferences(value)) {
             me.learn(write);
         } else {
             me.received = value;
         }
-        return value;
     }
 
-    private static void keep(Object value) {
-        DetsimRaceClock me = DetsimRaces.me();
-        if (me != null) {
-            me.overwrites = value;
+    /** Saves the value of a field that the thread is about to overwrite. */
+    static void beforeWrite(DetsimRaceClock me, Object o, String field, int type) {
+        DetsimRaceValue unset = DetsimRaceValue.unset(me.thread.world.races, o, field, type);
+        me.overwrites = unset == null ? NONE : unset.current(o);
+    }
+
+    /** Stores the value that the thread's next read is to see, if it is not the latest one. */
+    static void substitute(DetsimRaceClock me, Object o) {
+        if (me.sees instanceof DetsimRaceValue stale) {
+            me.sees = NONE;
+            me.latest = stale.current(o);
+            me.substitutedIn = o;
+            stale.store(o);
         }
     }
 
-    private static Object stale() {
-        DetsimRaceClock me = DetsimRaces.me();
-        if (me == null) {
-            return NONE;
+    /** Undoes {@link #substitute}. */
+    static void restore(DetsimRaceClock me) {
+        DetsimRaceValue latest = me.latest;
+        if (latest != null) {
+            latest.store(me.substitutedIn);
+            me.latest = null;
+            me.substitutedIn = null;
         }
-        Object old = me.sees;
-        me.sees = NONE;
-        me.readsFrom = null;
-        return old;
     }
 }

@@ -73,7 +73,7 @@ final class AccessSites {
 
     /** Compilers, coverage tools and detsim itself give their own fields a name with a dollar sign. */
     private @Nullable Site ofField(FieldInsnNode field, StackTraceElement frame) {
-        if (field.name.contains("$") || field.owner.startsWith("java/") || StaleReads.hasAdded(field)) {
+        if (field.name.contains("$") || field.owner.startsWith("java/")) {
             return null;
         }
         boolean isWrite = field.getOpcode() == Opcodes.PUTFIELD || field.getOpcode() == Opcodes.PUTSTATIC;

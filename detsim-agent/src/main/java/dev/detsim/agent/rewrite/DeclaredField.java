@@ -7,8 +7,14 @@ import org.objectweb.asm.Opcodes;
  *
  * @param owner  the internal name of the declaring class, or that in the instruction if the declaration is unknown
  * @param access the modifiers, or 0 if the declaration is unknown
+ * @param isOverloaded whether a search by name alone could find a field of another type, which obfuscators cause
  */
-public record DeclaredField(String owner, String name, int access) {
+public record DeclaredField(String owner, String name, int access, boolean isOverloaded) {
+    /** Creates the declaration of a field that its name identifies. */
+    public DeclaredField(String owner, String name, int access) {
+        this(owner, name, access, false);
+    }
+
     /** Returns the number by which the race detector tells the fields of an object apart. */
     int key() {
         boolean isSizeOfMap = name.equals("size") && owner.startsWith("java/util/") && owner.endsWith("Map");

@@ -16,7 +16,9 @@ import org.objectweb.asm.tree.MethodNode;
 final class MemoryHooks {
     private static final String HOOKS = "java/lang/DetsimRaceAccesses";
     private static final String CACHES = "java/lang/DetsimCaches";
+    private static final String STALE_READS = "java/lang/DetsimStaleReads";
     private static final String FIELD = "(Ljava/lang/Object;ILjava/lang/String;Ljava/lang/String;)V";
+    private static final String TYPED_FIELD = "(Ljava/lang/Object;ILjava/lang/String;Ljava/lang/String;I)V";
     private static final String CALL = "(Ljava/lang/Object;Ljava/lang/String;)Ljava/lang/Object;";
     private static final String ELEMENT = "(Ljava/lang/Object;ILjava/lang/String;)V";
     /** The signatures whose types are all primitive or immutable. */
@@ -26,13 +28,11 @@ final class MemoryHooks {
     private final HookCode code;
     private final Function<FieldInsnNode, DeclaredField> fields;
     private final LazyWrites lazy;
-    private final StaleReads stale;
 
     MemoryHooks(ClassNode type, MethodNode method, HookCode code, Function<FieldInsnNode, DeclaredField> fields) {
         this.code = code;
         this.fields = fields;
         lazy = new LazyWrites(type, method);
-        stale = new StaleReads(code);
     }
 
     private static MethodInsnNode hook(String name, String descriptor) {
@@ -70,8 +70,8 @@ final class MemoryHooks {
     /** Inserts the hooks for an instruction of a constructor, whose writes matter only to stale reads. */
     void insertInConstructor(AbstractInsnNode i, String place) {
         if (i instanceof FieldInsnNode field && field.getOpcode() == Opcodes.PUTFIELD && isPlain(field)) {
-            stale.beforeWrite(field);
-            code.underValue(field, hook("initialize", FIELD), fields.apply(field).key(), name(field), place);
+            code.underValue(field, hook("initialize", TYPED_FIELD), fields.apply(field).key(), name(field), place,
+                    type(field));
         }
     }
 
@@ -88,24 +88,38 @@ final class MemoryHooks {
         String name = name(field);
         int key = fields.apply(field).key();
         if (isPlain && field.getOpcode() == Opcodes.GETFIELD) {
-            boolean mayRecompute = lazy.mayRecompute(field);
-            code.onTop(field, new MethodInsnNode(Opcodes.INVOKESTATIC, mayRecompute ? CACHES : HOOKS, "read", FIELD),
-                    key,
-                    name, place);
-            if (mayRecompute) {
-                StaleReads.passThrough(code, field, CACHES, "seen");
-            }
-            stale.afterRead(field);
+            insertRead(field, key, place);
         } else if (isPlain && field.getOpcode() == Opcodes.PUTFIELD) {
-            stale.beforeWrite(field);
             if (lazy.contains(field)) {
                 boolean isNumber = Type.getType(field.desc).getSort() < Type.ARRAY;
                 code.withValue(field, hook("cache", "(Ljava/lang/Object;" + (isNumber ? "J" : "Ljava/lang/Object;")
-                        + FIELD.substring(FIELD.indexOf(';') + 1)), key, name, place);
+                        + TYPED_FIELD.substring(TYPED_FIELD.indexOf(';') + 1)), key, name, place, type(field));
             } else {
-                code.underValue(field, hook("write", FIELD), key, name, place);
+                code.underValue(field, hook("write", TYPED_FIELD), key, name, place, type(field));
             }
         }
+    }
+
+    /** The value stays on the stack, so that the message of a {@code NullPointerException} still names the field. */
+    private void insertRead(FieldInsnNode read, int key, String place) {
+        if (Type.getType(read.desc).getSort() >= Type.ARRAY) {
+            code.after(read, new InsnNode(Opcodes.DUP),
+                    new MethodInsnNode(Opcodes.INVOKESTATIC, STALE_READS, "seen", "(Ljava/lang/Object;)V"));
+        } else {
+            code.after(read, new MethodInsnNode(Opcodes.INVOKESTATIC, STALE_READS, "seen", "()V"));
+        }
+        if (lazy.mayRecompute(read)) {
+            code.onTop(read, new MethodInsnNode(Opcodes.INVOKESTATIC, CACHES, "read", TYPED_FIELD), key, name(read),
+                    place, type(read));
+            code.after(read, new MethodInsnNode(Opcodes.INVOKESTATIC, CACHES, "seen", "()V"));
+        } else {
+            code.onTop(read, hook("read", FIELD), key, name(read), place);
+        }
+    }
+
+    /** Returns the type with which the hooks may access a field that they find by its name, or 0 if they must not. */
+    private int type(FieldInsnNode field) {
+        return fields.apply(field).isOverloaded() ? 0 : field.desc.charAt(0);
     }
 
     /** Makes the accesses of the called code count under this line. */

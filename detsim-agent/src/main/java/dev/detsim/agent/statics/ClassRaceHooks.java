@@ -1,13 +1,17 @@
 package dev.detsim.agent.statics;
 
 import dev.detsim.agent.rewrite.AccessLevel;
+import dev.detsim.agent.rewrite.DeclaredField;
 import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.MethodReferences;
 import dev.detsim.agent.rewrite.RaceHooks;
 import dev.detsim.agent.rewrite.RaceHooks.Watched;
+import java.util.List;
 import java.util.function.Predicate;
-
+import java.util.stream.Stream;
 import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FieldNode;
 import org.objectweb.asm.tree.MethodNode;
 
 /** Decides which accesses of a class with scheduling points the race detector sees, and inserts its hooks. */
@@ -38,8 +42,26 @@ final class ClassRaceHooks {
     }
 
     private boolean insert(MethodNode method, Watched watched, Predicate<AbstractInsnNode> isProbe) {
-        return new RaceHooks(site.node(), method, watched, site::declaration, isProbe)
+        return new RaceHooks(site.node(), method, watched, this::declaration, isProbe)
                 .insert(references.originOf(method));
+    }
+
+    private DeclaredField declaration(FieldInsnNode field) {
+        DeclaredField declared = site.declaration(field);
+        return new DeclaredField(declared.owner(), declared.name(), declared.access(), isOverloaded(field));
+    }
+
+    /** Returns whether the nearest class that declares a field with this name declares one with another type. */
+    private boolean isOverloaded(FieldInsnNode field) {
+        for (ClassModel type = site.classOf(Names.held(field.owner)); type != null; type =
+                site.facts().classes().superOf(type)) {
+            List<FieldNode> named = Stream.concat(type.instanceFields.stream(), type.statics.values().stream())
+                    .filter(other -> other.name.equals(field.name)).toList();
+            if (!named.isEmpty()) {
+                return named.stream().anyMatch(other -> !other.desc.equals(field.desc));
+            }
+        }
+        return false;
     }
 
     private Watched watched(MethodNode method, AccessLevel level) {

@@ -101,6 +101,53 @@ class StaleReads {
         });
     }
 
+    /** Fields that the hooks must find in a superclass or in the holder of static fields. */
+    private static class Inherited {
+        static char letter;
+        short number;
+        byte small;
+    }
+
+    private static final class Heir extends Inherited {
+        private boolean isFull;
+        private volatile boolean isReady;
+
+        void fill() {
+            letter = 'a';
+            number = -2;
+            small = -3;
+            isFull = true;
+            isReady = true;
+        }
+    }
+
+    private static SimBody reading(ToIntFunction<Heir> field, int latest, boolean isOrdered) {
+        return _ -> {
+            var heir = new Heir();
+            both(heir::fill, () -> {
+                if (isOrdered ? heir.isReady : heir.isFull) {
+                    assertThat(field.applyAsInt(heir)).isEqualTo(latest);
+                }
+            });
+        };
+    }
+
+    @Test
+    void inheritedAndStaticFieldsCanBeStale() {
+        assertFound(reading(_ -> Inherited.letter, 'a', false), reading(_ -> Inherited.letter, 'a', true));
+        assertFound(reading(heir -> heir.number, -2, false), reading(heir -> heir.number, -2, true));
+        assertFound(reading(heir -> heir.small, -3, false), reading(heir -> heir.small, -3, true));
+    }
+
+    @Test
+    void aStaleReadLeavesTheLatestValueInTheField() {
+        assertThat(failing(_ -> {
+            var box = new Box();
+            both(box::fill, box::look);
+            assertThat(box.look()).isEqualTo("full22.0");
+        }, STALE)).isZero();
+    }
+
     @Test
     void fencesOrderPlainFields() {
         assertThat(failing(_ -> {

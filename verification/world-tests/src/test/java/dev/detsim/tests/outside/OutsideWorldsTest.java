@@ -9,7 +9,6 @@ import dev.detsim.core.trace.Watch;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -33,13 +32,9 @@ class OutsideWorldsTest {
         assertThat(differences(AfterTracing.class)).containsOnlyKeys(DOCUMENTED);
     }
 
-    /** In the JVMs of the race detector, each value that is read from a field passes through a hook. */
     @Test
-    void raceDetectionChangesOnlyTheNamedOriginOfANull() throws Exception {
-        Map<String, String> further = new TreeMap<>(differences(Observations.class, "-Ddev.detsim.seesRaces=true"));
-        DOCUMENTED.forEach(further::remove);
-        assertThat(further.values())
-                .allMatch(line -> line.matches("null.*NullPointerException: .*DetsimStaleReads.seen.*"));
+    void raceDetectionAddsNoDifference() throws Exception {
+        assertThat(differences(Observations.class, "-Ddev.detsim.seesRaces=true")).containsOnlyKeys(DOCUMENTED);
     }
 
     /** Returns the lines that only the JVM with the agent prints, by scenario. */
