@@ -1,5 +1,10 @@
 package java.lang;
 
+import java.lang.StackWalker.StackFrame;
+import java.util.Iterator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
 /** Tells the race detector which classes of the JDK are meant for one thread, and which are trusted to synchronize. */
 public final class DetsimRaceFrames {
     /** Classes that are thread-safe, and that work on the program's objects too. Only their own accesses are not recorded. */
@@ -55,24 +60,49 @@ public final class DetsimRaceFrames {
      * class is above it. Call in real mode.
      */
     static boolean leadTo(String place) {
-        boolean isInHook = true;
-        for (StackTraceElement frame : new Throwable().getStackTrace()) {
-            String name = frame.getClassName();
-            isInHook &= name.startsWith("java.lang.Detsim");
-            // The lambda that stands for a method reference has the place of that reference.
-            String method = frame.getMethodName().startsWith("lambda$$") ? "." : "." + frame.getMethodName() + "(";
-            if (place.startsWith(name) && place.startsWith(method, name.length())) {
-                return true;
-            }
-            if (!isInHook && isTrusted(frame)) {
-                return false;
-            }
-        }
-        return false;
+        return StackWalker.getInstance(StackWalker.Option.SHOW_HIDDEN_FRAMES).walk(new Search(place));
     }
 
-    private static boolean isTrusted(StackTraceElement frame) {
-        String name = frame.getClassName();
+    /** The search of {@link #leadTo}. It is a class, because a hook must not link a lambda. */
+    private record Search(String place) implements Function<Stream<StackFrame>, Boolean> {
+        @Override
+        public Boolean apply(Stream<StackFrame> stack) {
+            boolean isInHook = true;
+            String callee = "";
+            for (Iterator<StackFrame> frames = stack.iterator(); frames.hasNext();) {
+                StackFrame frame = frames.next();
+                String name = frame.getClassName();
+                if (frame instanceof ClassFrameInfo info && info.isHidden()) {
+                    if (isOfReference(name, callee)) {
+                        return true;
+                    }
+                    continue;
+                }
+                isInHook &= name.startsWith("java.lang.Detsim");
+                if (isOfMethod(name, frame.getMethodName())) {
+                    return true;
+                }
+                if (!isInHook && isTrusted(name)) {
+                    return false;
+                }
+                callee = name;
+            }
+            return false;
+        }
+
+        /** The lambda that stands for a method reference has the place of that reference. */
+        private boolean isOfMethod(String type, String method) {
+            return place.startsWith(type + (method.startsWith("lambda$$") ? "." : "." + method + "("));
+        }
+
+        /** The generated class of a method reference has hooks unless it calls its own host, as that of a lambda does. */
+        private boolean isOfReference(String type, String callee) {
+            String host = type.substring(0, Math.max(0, type.indexOf(DetsimHashes.LAMBDA)));
+            return !callee.equals(host) && place.startsWith(host + ".");
+        }
+    }
+
+    private static boolean isTrusted(String name) {
         if (isForOneThread(name) || has(THREAD_SAFE, name) || name.equals("java.lang.reflect.Method")
                 || name.startsWith("jdk.internal.reflect.")) {
             return false;

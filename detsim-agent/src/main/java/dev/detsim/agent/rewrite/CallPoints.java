@@ -24,6 +24,7 @@ public final class CallPoints {
     private final HookCode code;
     private final Scope scope;
     private final SiteIds sites;
+    private final boolean isChecked;
 
     /** The seeds under which objects that are not thread-safe have points, and the hooks that implement this. */
     private enum Scope {
@@ -46,6 +47,7 @@ public final class CallPoints {
         this.callees = callees;
         scope = level == AccessLevel.MEMORY ? Scope.ALL_SEEDS
                 : level == AccessLevel.OWN || level == AccessLevel.LIBRARY ? Scope.SOME_SEEDS : Scope.NO_SEEDS;
+        isChecked = level == AccessLevel.OWN || level == AccessLevel.MEMORY;
         code = new HookCode(method);
     }
 
@@ -54,9 +56,14 @@ public final class CallPoints {
         return insert(call -> SharedCalls.PRODUCT.when(call.owner, call.name));
     }
 
-    /** Inserts all points, for a method that {@link AccessPoints} does not see, and returns whether there are any. */
+    /**
+     * Inserts all points into a method of a generated lambda class, which {@link AccessPoints} does not see, and the race detector's hooks if it
+     * belongs to checked code. Returns whether the method has changed.
+     */
     public boolean insertAll() {
-        return insert(_ -> SharedCalls.When.NEVER);
+        boolean hasPoints = insert(_ -> SharedCalls.When.NEVER);
+        boolean hasRaceHooks = RaceHooks.ON && isChecked && ReferenceRaceHooks.insert(method);
+        return hasPoints || hasRaceHooks;
     }
 
     private boolean insert(Function<MethodInsnNode, SharedCalls.When> existing) {

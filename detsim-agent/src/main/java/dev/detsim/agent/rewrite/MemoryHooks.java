@@ -123,7 +123,7 @@ final class MemoryHooks {
     }
 
     /** Makes the accesses of the called code count under this line. */
-    void insertCall(MethodInsnNode call, String place, boolean isInConstructor) {
+    static void insertCall(HookCode code, MethodInsnNode call, String place, boolean isInConstructor) {
         if (call.owner.equals("java/util/concurrent/locks/StampedLock") && call.name.equals("validate")
                 && call.getNext().getOpcode() == Opcodes.POP) {
             code.before(call,

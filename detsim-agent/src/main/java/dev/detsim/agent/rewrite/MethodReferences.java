@@ -1,9 +1,7 @@
 package dev.detsim.agent.rewrite;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import org.objectweb.asm.Handle;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
@@ -25,8 +23,6 @@ public final class MethodReferences {
     private static final String FACTORY = "java/lang/invoke/LambdaMetafactory";
     /** The compiler puts the name of a method between the two. */
     private static final String NAME = "lambda$$";
-    /** The prefix of the methods that only the race detector's JVM has. {@code ProgramFrames} leaves out their frames. */
-    private static final String CHECKED = NAME + "checked";
     private final ClassNode type;
     private final Map<String, Origin> origins = new HashMap<>(); // never iterated
     private int count;
@@ -43,20 +39,9 @@ public final class MethodReferences {
     /** Turns them; true if there are any. */
     public boolean rewrite() {
         for (MethodNode method : type.methods.toArray(MethodNode[]::new)) {
-            rewrite(method, NAME, called -> called.getTag() != Opcodes.H_INVOKESPECIAL
-                    && SharedCalls.PRODUCT.when(called.getOwner(), called.getName()) != SharedCalls.When.NEVER);
+            rewrite(method);
         }
         return count > 0;
-    }
-
-    /** Turns the other references of a method, so that the race detector sees their calls. Returns the new methods. */
-    public List<MethodNode> rewriteRest(MethodNode method) {
-        int before = type.methods.size();
-        rewrite(method, CHECKED,
-                called -> called.getTag() != Opcodes.H_INVOKESPECIAL && called.getTag() != Opcodes.H_NEWINVOKESPECIAL
-                        && !called.getOwner().equals(type.name)
-                        && MemoryHooks.mayAccessSharedMemory(called.getOwner(), called.getName(), called.getDesc()));
-        return List.copyOf(type.methods.subList(before, type.methods.size()));
     }
 
     /** Returns where the reference is that a method stands for. Any other method is its own origin. */
@@ -64,15 +49,16 @@ public final class MethodReferences {
         return origins.getOrDefault(method.name, new Origin(method.name, 0));
     }
 
-    private void rewrite(MethodNode method, String prefix, Predicate<Handle> isWanted) {
+    private void rewrite(MethodNode method) {
         int line = 0;
         for (AbstractInsnNode i : method.instructions) {
             if (i instanceof LineNumberNode number) {
                 line = number.line;
             } else if (i instanceof InvokeDynamicInsnNode site && site.bsm.getOwner().equals(FACTORY)
                     && site.bsm.getName().equals("metafactory") && site.bsmArgs[1] instanceof Handle called
-                    && isWanted.test(called)) {
-                Handle lambda = lambda(prefix, called, Type.getArgumentTypes(site.desc));
+                    && called.getTag() != Opcodes.H_INVOKESPECIAL
+                    && SharedCalls.PRODUCT.when(called.getOwner(), called.getName()) != SharedCalls.When.NEVER) {
+                Handle lambda = lambda(called, Type.getArgumentTypes(site.desc));
                 origins.put(lambda.getName(), new Origin(method.name, line));
                 site.bsmArgs[1] = lambda;
             }
@@ -80,12 +66,12 @@ public final class MethodReferences {
     }
 
     /** A method that makes the call; an object that the reference holds comes with its own type, or the lambda does not link. */
-    private Handle lambda(String prefix, Handle called, Type[] held) {
+    private Handle lambda(Handle called, Type[] held) {
         boolean isStatic = called.getTag() == Opcodes.H_INVOKESTATIC;
         Type object = held.length > 0 ? held[0] : Type.getObjectType(called.getOwner());
         String arguments = called.getDesc().substring(1);
         MethodNode method = new MethodNode(Opcodes.ASM9,
-                Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC, prefix + count++,
+                Opcodes.ACC_PRIVATE | Opcodes.ACC_STATIC | Opcodes.ACC_SYNTHETIC, NAME + count++,
                 isStatic ? called.getDesc() : "(" + object.getDescriptor() + arguments, null, null);
         for (Type parameter : Type.getArgumentTypes(method.desc)) {
             method.instructions.add(new VarInsnNode(parameter.getOpcode(Opcodes.ILOAD), method.maxLocals));

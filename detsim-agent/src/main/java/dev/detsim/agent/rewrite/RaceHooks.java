@@ -74,10 +74,7 @@ public final class RaceHooks {
                 : new CalleeHooks(method, code, watched, this::withInherited);
         for (AbstractInsnNode i : instructions) {
             afterInitialisation(i);
-            if (i instanceof MethodInsnNode call && call.name.equals("currentThread")) {
-                code.before(call,
-                        new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/DetsimRaceTasks", "useThread", "()V"));
-            }
+            beforeCurrentThread(code, i);
         }
         new OrderHooks(type, method, code, this::withInherited, watched).insert(instructions);
         int constructed = constructs ? Constructors.afterSuper(instructions) : 0;
@@ -98,6 +95,14 @@ public final class RaceHooks {
         return code.isChanged();
     }
 
+    /** Inserts the hook for a call that lets a task see which thread runs it. */
+    static void beforeCurrentThread(HookCode code, AbstractInsnNode i) {
+        if (i instanceof MethodInsnNode call && call.name.equals("currentThread")) {
+            code.before(call,
+                    new MethodInsnNode(Opcodes.INVOKESTATIC, "java/lang/DetsimRaceTasks", "useThread", "()V"));
+        }
+    }
+
     private String place(String name, int line) {
         return type.name.replace('/', '.') + '.' + name + '(' + type.sourceFile + ':' + line + ')';
     }
@@ -106,7 +111,7 @@ public final class RaceHooks {
         boolean isStatic = i instanceof FieldInsnNode field && field.owner.endsWith(DetsimClasses.HOLDER);
         // What a constructor writes is seen by others through a reference, for which they race if at all; final fields need no order.
         if (i instanceof MethodInsnNode call) {
-            memory.insertCall(call, place, constructs);
+            MemoryHooks.insertCall(code, call, place, constructs);
         } else if (hasObject && constructs && !isStatic) {
             memory.insertInConstructor(i, place);
         } else if (hasObject && (!isStatic || !method.name.equals("$clinit"))) {

@@ -30,19 +30,7 @@ final class ClassRaceHooks {
 
     /** Inserts the hooks into a method that has its points, and returns whether the class has changed. */
     boolean insert(MethodNode method, AccessLevel level, Predicate<AbstractInsnNode> isProbe) {
-        Watched watched = watched(method, level);
-        boolean changed = insert(method, watched, isProbe);
-        if (watched == Watched.ALL) {
-            // These lambdas get no scheduling points, so that a run is the same in every JVM.
-            for (MethodNode lambda : references.rewriteRest(method)) {
-                changed |= insert(lambda, watched, _ -> false);
-            }
-        }
-        return changed;
-    }
-
-    private boolean insert(MethodNode method, Watched watched, Predicate<AbstractInsnNode> isProbe) {
-        return new RaceHooks(site.node(), method, watched, this::declaration, isProbe)
+        return new RaceHooks(site.node(), method, watched(method, level), this::declaration, isProbe)
                 .insert(references.originOf(method));
     }
 
