@@ -12,12 +12,16 @@ import org.objectweb.asm.MethodTooLargeException;
 /**
  * Keeps one class within the limits of the class file format. When a method exceeds 64 KB at any stage, the class is rewritten again
  * with that method one {@link Step} further down. The other methods are not affected.
+ *
+ * <p>
+ * The steps are chosen without the race detector's hooks, so that they are the same in every JVM. The hooks get the room that is left.
  */
 public final class Fallbacks {
     private final String className;
     /** By name and descriptor. Methods that are absent are rewritten in full. */
     private final Map<String, Step> steps = new TreeMap<>();
     private boolean hasTooManyConstants;
+    private RaceFallbacks races;
 
     /** How much of the rewriting a method gets. Each step includes those before it. */
     public enum Step {
@@ -51,10 +55,37 @@ public final class Fallbacks {
     /** Starts with all methods of the class at {@link Step#FULL}. */
     public Fallbacks(String className) {
         this.className = className;
+        races = new RaceFallbacks(className, RaceFallbacks.Hooks.ALL);
     }
 
     /** Repeats a rewriting, which must consult this object, until its result fits into a class file. */
     public <T extends @Nullable Object> T retry(Supplier<T> rewriting) {
+        if (!RaceHooks.ON) {
+            return chooseSteps(rewriting);
+        }
+        try {
+            return rewriting.get();
+        } catch (MethodTooLargeException | ClassTooLargeException _) {
+            races = new RaceFallbacks(className, RaceFallbacks.Hooks.NONE);
+            var _ = chooseSteps(rewriting);
+            races = new RaceFallbacks(className, RaceFallbacks.Hooks.ALL);
+            return chooseRaceHooks(rewriting);
+        }
+    }
+
+    private <T extends @Nullable Object> T chooseRaceHooks(Supplier<T> rewriting) {
+        while (true) {
+            try {
+                return rewriting.get();
+            } catch (MethodTooLargeException e) {
+                races.reduce(e);
+            } catch (ClassTooLargeException e) {
+                races.reduceClass(e);
+            }
+        }
+    }
+
+    private <T extends @Nullable Object> T chooseSteps(Supplier<T> rewriting) {
         while (true) {
             try {
                 return rewriting.get();
@@ -91,6 +122,11 @@ public final class Fallbacks {
         return steps.isEmpty() ? Step.FULL : steps.getOrDefault(name + descriptor, Step.FULL);
     }
 
+    /** Returns the race detector's hooks for which a method has room. */
+    public RaceFallbacks.Hooks raceHooks(String name, String descriptor) {
+        return races.of(name, descriptor);
+    }
+
     /** Returns whether any method has been too large. */
     public boolean areInUse() {
         return !steps.isEmpty();
@@ -103,7 +139,7 @@ public final class Fallbacks {
 
     /** Returns a note for each fallback that was taken. */
     public List<String> gaps() {
-        List<String> gaps = new ArrayList<>();
+        List<String> gaps = new ArrayList<>(races.gaps());
         steps.forEach((method, step) -> {
             if (step.gap != null) {
                 gaps.add(step.gap.in(className, method.substring(0, method.indexOf('('))));

@@ -41,6 +41,12 @@ public enum Gap {
     /** The constant pool overflows with points. */
     TOO_MANY_CONSTANTS("no scheduling points in %s, which would exceed 65,535 constants with them: races there cannot"
             + " be found. Split the class"),
+    /** See {@link RaceFallbacks.Hooks#ORDER}. Only race detection is affected. */
+    NO_RACE_ACCESSES("the race detector sees no accesses in %s, which would be too large for a class file with its hooks:"
+            + " data races there are not reported. Split the method or class"),
+    /** See {@link RaceFallbacks.Hooks#NONE}. Only race detection is affected. */
+    NO_RACE_HOOKS("the race detector sees no synchronization in %s, which would be too large for a class file with its"
+            + " hooks: it misses data races there, and can report false ones. Split the method or class"),
     /** The method cannot take the hooks for watched fields. */
     UNWATCHED("writes to watched fields are not recorded in %s, which would exceed 64 KB. Split the method"),
     /** BlockHound watches the JDK's native methods, which simulated threads do not call. */

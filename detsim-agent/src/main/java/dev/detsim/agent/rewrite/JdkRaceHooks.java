@@ -75,13 +75,13 @@ public final class JdkRaceHooks {
 
     /** Whether it has any. */
     public static boolean concern(String name, byte[] classFile) {
-        return concern(name) && insert(read(classFile, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES));
+        return concern(name) && insert(read(classFile, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES), new Fallbacks(name));
     }
 
     /** Such a class with its hooks. */
-    static byte[] insert(byte[] classFile) {
+    static byte[] insert(byte[] classFile, Fallbacks fallbacks) {
         ClassNode type = read(classFile, ClassReader.EXPAND_FRAMES);
-        if (!insert(type)) {
+        if (!insert(type, fallbacks)) {
             return classFile;
         }
         // The constant pool keeps its order. Otherwise the JVM searches it for each constant when it redefines the class.
@@ -96,14 +96,15 @@ public final class JdkRaceHooks {
         return type;
     }
 
-    private static boolean insert(ClassNode type) {
+    private static boolean insert(ClassNode type, Fallbacks fallbacks) {
         boolean changed = false;
         boolean isWatched = isWatched(type.name);
         for (MethodNode method : type.methods) {
-            if ((method.access & UNTOUCHABLE) == 0) {
+            RaceFallbacks.Hooks hooks = fallbacks.raceHooks(method.name, method.desc);
+            if ((method.access & UNTOUCHABLE) == 0 && hooks != RaceFallbacks.Hooks.NONE) {
                 HookCode code = new HookCode(method);
                 if (!method.name.equals("<clinit>")) {
-                    insert(type, method, code, isWatched);
+                    insert(type, method, code, isWatched && hooks == RaceFallbacks.Hooks.ALL);
                 } else if (isWatched) {
                     new JdkContracts(type, method, code).insertInitializer();
                 }

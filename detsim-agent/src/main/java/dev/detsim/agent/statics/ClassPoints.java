@@ -6,6 +6,7 @@ import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.Gap;
 import dev.detsim.agent.rewrite.MethodReferences;
 import dev.detsim.agent.rewrite.PollingLoops;
+import dev.detsim.agent.rewrite.RaceFallbacks;
 import dev.detsim.agent.rewrite.RaceHooks;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +92,8 @@ final class ClassPoints {
         boolean changed = false;
         for (MethodNode method : site.node().methods) {
             if (method.instructions.size() > 0 && hasRoom(method) && !method.name.equals(Names.CLINIT)
-                    && !method.name.equals(Names.GET)) {
+                    && !method.name.equals(Names.GET)
+                    && request.fallbacks().raceHooks(method.name, method.desc) != RaceFallbacks.Hooks.NONE) {
                 changed |= new RaceHooks(site.node(), method, RaceHooks.Watched.NOTHING, site::declaration, _ -> false)
                         .insert(new MethodReferences.Origin(method.name, 0));
             }

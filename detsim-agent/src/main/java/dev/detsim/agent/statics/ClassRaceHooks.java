@@ -4,6 +4,7 @@ import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.DeclaredField;
 import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.MethodReferences;
+import dev.detsim.agent.rewrite.RaceFallbacks.Hooks;
 import dev.detsim.agent.rewrite.RaceHooks;
 import dev.detsim.agent.rewrite.RaceHooks.Watched;
 import java.util.List;
@@ -30,7 +31,7 @@ final class ClassRaceHooks {
 
     /** Inserts the hooks into a method that has its points, and returns whether the class has changed. */
     boolean insert(MethodNode method, AccessLevel level, Predicate<AbstractInsnNode> isProbe) {
-        return new RaceHooks(site.node(), method, watched(method, level), this::declaration, isProbe)
+        return fallbacks.raceHooks(method.name, method.desc) != Hooks.NONE && new RaceHooks(site.node(), method, watched(method, level), this::declaration, isProbe)
                 .insert(references.originOf(method));
     }
 
@@ -53,6 +54,9 @@ final class ClassRaceHooks {
     }
 
     private Watched watched(MethodNode method, AccessLevel level) {
+        if (fallbacks.raceHooks(method.name, method.desc) == Hooks.ORDER) {
+            return Watched.NOTHING;
+        }
         if (level == AccessLevel.OWN || level == AccessLevel.MEMORY) {
             return Watched.ALL;
         }
