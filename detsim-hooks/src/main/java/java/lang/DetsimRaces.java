@@ -144,6 +144,10 @@ public final class DetsimRaces {
         if (enters) {
             me.thread.world.races.acquire(me, o, DetsimRaceTable.MONITOR);
         } else {
+            if (me.waitsOn == o) { // A wait has thrown, and the handler has left the monitor before any hook ran.
+                me.waitsOn = null;
+                me.thread.world.races.acquire(me, o, DetsimRaceTable.MONITOR);
+            }
             me.thread.world.races.release(me, o, DetsimRaceTable.MONITOR);
         }
     }

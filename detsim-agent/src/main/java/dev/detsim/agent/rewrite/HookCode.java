@@ -50,8 +50,16 @@ final class HookCode {
     void afterEntry(AbstractInsnNode enter, MethodInsnNode hook) {
         Type object = Type.getType(Object.class);
         before(enter, new InsnNode(Opcodes.DUP), store(object));
-        method.instructions.insert(enter, hook);
-        method.instructions.insert(enter, take(object, method.maxLocals));
+        AbstractInsnNode entered = MonitorRegions.coverFromEntry(method, enter);
+        method.instructions.insert(entered, hook);
+        method.instructions.insert(entered, take(object, method.maxLocals));
+    }
+
+    /** Calls a hook with a monitor that is being left: before the exit, or directly after it in the handler of a synchronized block. */
+    void atExit(AbstractInsnNode exit, MethodInsnNode hook) {
+        AbstractInsnNode next = MonitorRegions.afterExitByThrow(method, exit);
+        before(exit, new InsnNode(Opcodes.DUP));
+        before(next == null ? exit : next, hook);
     }
 
     void after(AbstractInsnNode place, AbstractInsnNode... code) {

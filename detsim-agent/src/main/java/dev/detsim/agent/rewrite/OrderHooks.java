@@ -91,7 +91,7 @@ final class OrderHooks {
         } else if (i.getOpcode() == Opcodes.MONITORENTER) {
             code.afterEntry(i, monitorHook("lock"));
         } else if (i.getOpcode() == Opcodes.MONITOREXIT) {
-            code.onTop(i, monitorHook("unlock"));
+            code.atExit(i, monitorHook("unlock"));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.detsim.tests.jvm.AnotherJvm;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -33,7 +34,7 @@ class RaceInstrumentationTest {
 
     private static List<String> observe(boolean seesRaces) throws Exception {
         return AnotherJvm.of(RaceInstrumentationTest.class).withAgent().options("-Ddev.detsim.seesRaces=" + seesRaces)
-                .run().succeeded();
+                .limit(Duration.ofMinutes(2)).run().succeeded();
     }
 
     @Test
@@ -51,6 +52,11 @@ class RaceInstrumentationTest {
     @Test
     void codeNearTheLimitsKeepsItsSchedulingPoints() {
         assertThat(equalLines("LimitScenarios.")).allMatch(line -> line.contains(" passed "));
+    }
+
+    @Test
+    void anOverflowLeavesSynchronizedBlocks() {
+        assertThat(equalLines("overflow ")).allMatch(line -> line.endsWith("StackOverflowError"));
     }
 
     @Test
@@ -79,6 +85,7 @@ class RaceInstrumentationTest {
                     .filter(method -> (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0)
                     .sorted(Comparator.comparing(Method::getName)).forEach(RaceInstrumentationTest::print);
         }
+        OverflowScenarios.print();
         RewriteGaps.all().forEach(gap -> System.out.println("gap " + gap.replace('\n', ' ')));
     }
 

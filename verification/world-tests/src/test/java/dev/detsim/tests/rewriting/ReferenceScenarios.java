@@ -3,10 +3,8 @@ package dev.detsim.tests.rewriting;
 import java.io.ObjectStreamClass;
 import java.io.Serializable;
 import java.lang.invoke.MethodHandles;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -84,27 +82,5 @@ final class ReferenceScenarios {
         Thread other = Thread.ofPlatform().start(work);
         work.run();
         other.join();
-    }
-
-    /** The depth of an overflow does not replay, but its type must. */
-    void overflowInSynchronizedBlocks() {
-        for (int padding = 0; padding < 8; padding++) {
-            try {
-                pad(padding);
-            } catch (StackOverflowError expected) {
-                // Any other throwable is a difference.
-            }
-        }
-    }
-
-    private void pad(int frames) {
-        if (frames > 0) {
-            pad(frames - 1);
-            return;
-        }
-        var list = new ArrayList<Object>();
-        var wrapper = Collections.synchronizedList(list);
-        list.add(wrapper);
-        var _ = wrapper.hashCode();
     }
 }
