@@ -42,8 +42,9 @@ public enum Gap {
     TOO_MANY_CONSTANTS("no scheduling points in %s, which would exceed 65,535 constants with them: races there cannot"
             + " be found. Split the class"),
     /** See {@link RaceFallbacks.Hooks#ORDER}. Only race detection is affected. */
-    NO_RACE_ACCESSES("the race detector sees no accesses in %s, which would be too large for a class file with its hooks:"
-            + " data races there are not reported. Split the method or class"),
+    NO_RACE_ACCESSES(
+            "the race detector sees no accesses in %s, which would be too large for a class file with its hooks:"
+                    + " data races there are not reported. Split the method or class"),
     /** See {@link RaceFallbacks.Hooks#NONE}. Only race detection is affected. */
     NO_RACE_HOOKS("the race detector sees no synchronization in %s, which would be too large for a class file with its"
             + " hooks: it misses data races there, and can report false ones. Split the method or class"),

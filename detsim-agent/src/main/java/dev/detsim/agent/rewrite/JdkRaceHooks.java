@@ -75,7 +75,8 @@ public final class JdkRaceHooks {
 
     /** Whether it has any. */
     public static boolean concern(String name, byte[] classFile) {
-        return concern(name) && insert(read(classFile, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES), new Fallbacks(name));
+        return concern(name)
+                && insert(read(classFile, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES), new Fallbacks(name));
     }
 
     /** Such a class with its hooks. */

@@ -30,7 +30,8 @@ final class ReferenceRaceHooks {
                 + Math.max(0, reference.getLineNumber()) + ')';
         var code = new HookCode(method);
         AbstractInsnNode[] instructions = method.instructions.toArray();
-        new OrderHooks(host, method, code, captured -> new DeclaredField(captured.owner, captured.name, Opcodes.ACC_FINAL),
+        new OrderHooks(host, method, code,
+                captured -> new DeclaredField(captured.owner, captured.name, Opcodes.ACC_FINAL),
                 RaceHooks.Watched.ALL).insert(instructions);
         for (AbstractInsnNode i : instructions) {
             if (i instanceof MethodInsnNode call && !call.name.equals("<init>") && !call.owner.equals(host.name)) {

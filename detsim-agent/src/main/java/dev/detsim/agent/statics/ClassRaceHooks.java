@@ -31,8 +31,9 @@ final class ClassRaceHooks {
 
     /** Inserts the hooks into a method that has its points, and returns whether the class has changed. */
     boolean insert(MethodNode method, AccessLevel level, Predicate<AbstractInsnNode> isProbe) {
-        return fallbacks.raceHooks(method.name, method.desc) != Hooks.NONE && new RaceHooks(site.node(), method, watched(method, level), this::declaration, isProbe)
-                .insert(references.originOf(method));
+        return fallbacks.raceHooks(method.name, method.desc) != Hooks.NONE
+                && new RaceHooks(site.node(), method, watched(method, level), this::declaration, isProbe)
+                        .insert(references.originOf(method));
     }
 
     private DeclaredField declaration(FieldInsnNode field) {
