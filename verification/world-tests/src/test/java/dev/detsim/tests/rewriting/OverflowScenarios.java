@@ -12,7 +12,7 @@ final class OverflowScenarios {
     }
 
     /** Prints what each recursion throws. It starts no world, because scheduling points would overflow before the hooks do. */
-    static void print() {
+    public static void main(String[] args) {
         List<Object> list = new ArrayList<>();
         List<Object> wrapper = Collections.synchronizedList(list);
         list.add(wrapper);

@@ -34,7 +34,7 @@ class RaceInstrumentationTest {
 
     private static List<String> observe(boolean seesRaces) throws Exception {
         return AnotherJvm.of(RaceInstrumentationTest.class).withAgent().options("-Ddev.detsim.seesRaces=" + seesRaces)
-                .limit(Duration.ofMinutes(2)).run().succeeded();
+                .run().succeeded();
     }
 
     @Test
@@ -54,9 +54,13 @@ class RaceInstrumentationTest {
         assertThat(equalLines("LimitScenarios.")).allMatch(line -> line.contains(" passed "));
     }
 
+    /** Only the interpreter makes each hook a call that can overflow. */
     @Test
-    void anOverflowLeavesSynchronizedBlocks() {
-        assertThat(equalLines("overflow ")).allMatch(line -> line.endsWith("StackOverflowError"));
+    void anOverflowLeavesSynchronizedBlocks() throws Exception {
+        var jvm = AnotherJvm.of(OverflowScenarios.class).withAgent().options("-Ddev.detsim.seesRaces=true", "-Xint",
+                "-Xss512k");
+        assertThat(lines(jvm.limit(Duration.ofMinutes(5)).run().succeeded(), "overflow ")).isNotEmpty()
+                .allMatch(line -> line.endsWith("StackOverflowError"));
     }
 
     @Test
@@ -85,7 +89,6 @@ class RaceInstrumentationTest {
                     .filter(method -> (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0)
                     .sorted(Comparator.comparing(Method::getName)).forEach(RaceInstrumentationTest::print);
         }
-        OverflowScenarios.print();
         RewriteGaps.all().forEach(gap -> System.out.println("gap " + gap.replace('\n', ' ')));
     }
 

@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -71,12 +70,12 @@ final class ReferenceScenarios {
     void schedulingPoints() throws InterruptedException {
         IntConsumer set = new BitSet()::set;
         ObjIntConsumer<int[]> fill = Arrays::fill;
-        Function<String, Boolean> complete = new CompletableFuture<String>()::complete;
+        Consumer<Throwable> suppress = new Exception()::addSuppressed;
         Runnable work = () -> {
             for (int i = 0; i < 20; i++) {
                 set.accept(i);
                 fill.accept(new int[1], i);
-                var _ = complete.apply("done");
+                suppress.accept(new Exception());
             }
         };
         Thread other = Thread.ofPlatform().start(work);
