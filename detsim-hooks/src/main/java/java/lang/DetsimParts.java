@@ -42,6 +42,11 @@ final class DetsimParts {
         return parts;
     }
 
+    /** Forgets all classes, so that they can be unloaded. */
+    static void clear() {
+        Arrays.fill(KNOWN, null);
+    }
+
     /** Neither the JDK's nor the simulator's. */
     static boolean isOfUser(Class<?> c) {
         ClassLoader loader = c.getClassLoader();

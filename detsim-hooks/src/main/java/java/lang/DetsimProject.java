@@ -60,6 +60,7 @@ public final class DetsimProject {
         loader = null;
         holders = null;
         DetsimHolderTable.OUTSIDE.clear();
+        DetsimParts.clear();
         // A package remembers its annotations.
         ((Map<?, ?>) Unsafe.getUnsafe().getReference(SYSTEM, DetsimMembers.offset("java.lang.ClassLoader", "packages")))
                 .keySet().removeAll(packages);

@@ -30,8 +30,7 @@ public final class ProgramFrames {
 
     /** Returns whether a frame belongs to the program, and not to detsim, the JDK or a test library. */
     public static boolean isOfProgram(StackTraceElement frame) {
-        // Only the race detector's JVM has these methods, and a failure must have the same identity there.
-        return isOfProgram(frame.getClassName()) && !frame.getMethodName().startsWith("lambda$$checked");
+        return isOfProgram(frame.getClassName());
     }
 
     /** Returns whether the class with this name belongs to the program. */

@@ -3,11 +3,16 @@ package dev.detsim.servers.common;
 import dev.detsim.Delays;
 import dev.detsim.Sim;
 import dev.detsim.Simulator;
+import dev.detsim.core.build.PerBuild;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
@@ -24,6 +29,7 @@ public final class TemplateCache<K> {
 
     private final String what;
     private final Map<K, FutureTask<Path>> known = new HashMap<>(); // never iterated
+    private final List<Path> prepared = new CopyOnWriteArrayList<>();
 
     /** Code that fills a directory. */
     @FunctionalInterface
@@ -35,6 +41,20 @@ public final class TemplateCache<K> {
     /** Creates a cache. Errors name a preparation as {@code what}, such as "the migration". */
     public TemplateCache(String what) {
         this.what = what;
+        PerBuild.atEnd(this::clear);
+    }
+
+    /** A preparation runs the project's code, which the next build may have changed. */
+    private synchronized void clear() {
+        try {
+            for (Path directory : prepared) {
+                FileTrees.delete(directory);
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        prepared.clear();
+        known.clear();
     }
 
     /**
@@ -76,6 +96,7 @@ public final class TemplateCache<K> {
         if (failure.isPresent() || template == null) {
             throw new ServerException(what + " failed: " + failure.orElseThrow(), failure.orElseThrow());
         }
+        prepared.add(template);
         return template;
     }
 }

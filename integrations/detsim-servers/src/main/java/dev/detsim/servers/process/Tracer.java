@@ -3,6 +3,7 @@ package dev.detsim.servers.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.servers.common.FileTrees;
 import dev.detsim.servers.common.Programs;
 import dev.detsim.servers.common.ServerException;
 import java.io.EOFException;
@@ -127,6 +128,6 @@ public final class Tracer {
     /** Kills the server, and deletes its directory. */
     public void close() throws IOException, InterruptedException {
         stop();
-        Workspace.delete(root);
+        FileTrees.delete(root);
     }
 }

@@ -8,7 +8,6 @@ import dev.detsim.servers.common.ServerException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.stream.Stream;
@@ -71,17 +70,6 @@ final class Workspace {
             createDirectory(requireNonNull(directory.getParent()));
             permit(Files.createDirectory(directory), "rwxr-xr-x");
         }
-    }
-
-    static void delete(Path path) throws IOException {
-        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> entries = Files.list(permit(path, "rwx------"))) {
-                for (Path entry : entries.toList()) {
-                    delete(entry);
-                }
-            }
-        }
-        Files.deleteIfExists(path);
     }
 
     private static Path permit(Path path, String permissions) throws IOException {
