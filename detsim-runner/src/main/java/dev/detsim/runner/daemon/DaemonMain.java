@@ -120,8 +120,13 @@ public final class DaemonMain {
     private static Optional<String> excessMemory() {
         var memory = ManagementFactory.getMemoryMXBean();
         long used = memory.getHeapMemoryUsage().getCommitted() + memory.getNonHeapMemoryUsage().getCommitted();
-        long limit = ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize()
-                / MEMORY_DIVISOR;
+        return excessMemory(used,
+                ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize());
+    }
+
+    /** Describes a use of memory that is too high for a machine. Both numbers are in bytes. */
+    static Optional<String> excessMemory(long used, long ofMachine) {
+        long limit = ofMachine / MEMORY_DIVISOR;
         return used <= limit ? Optional.empty()
                 : Optional.of("the daemon kept %d MB of memory, and its limit is %d MB".formatted(used >> 20, limit >> 20));
     }

@@ -2,8 +2,10 @@ package dev.detsim.runner.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.names.OptionValues;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -89,11 +91,14 @@ class JvmTuningTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"cluster, user.dir, true", "cluster, detsim.seeds, false", "small, user.dir, false",
-        "exhaustive, user.dir, false"})
-    void aClusterWithFewSeedsNeedsNoOptimizingCompiler(String name, String option, boolean hasFewSeeds) {
+    @CsvSource({"cluster, user.dir, 21, false, true", "cluster, detsim.seeds, 21, false, false",
+        "cluster, detsim.seeds, 21, true, true", "cluster, DETSIM_SEEDS, 101, true, false",
+        "cluster, detsim.budget, 1m, true, false", "small, user.dir, 1, false, false", "small, user.dir, 1, true, true",
+        "exhaustive, user.dir, 1, true, false", "exhaustive, DETSIM_SEED, 1, false, true"})
+    void fewSeedsNeedNoOptimizingCompiler(String name, String option, String value, boolean isDaemon, boolean areFew) {
         var methods = Stream.of(Samples.class.getMethods()).filter(method -> method.getName().equals(name)).toList();
 
-        assertThat(JvmTuning.hasFewSeeds(methods, Stream.of(option))).isEqualTo(hasFewSeeds);
+        assertThat(JvmTuning.hasFewSeeds(methods, new OptionValues(List.of(Map.of(option, value))), isDaemon))
+                .isEqualTo(areFew);
     }
 }

@@ -42,6 +42,7 @@ class KnobPropertiesTest {
             case SHARE -> knobs.share(knob).toString();
             case FLAG -> Boolean.toString(knobs.isOn(knob));
             case OUTPUT, DELAYS, RACES, SYMPTOMS, DATE, STOP, SHARD, MAIN, TEXT, LIMIT, FACTOR ->
+            case DAEMON, DELAYS, RACES, SYMPTOMS, DATE, STOP, SHARD, MAIN, TEXT, LIMIT, FACTOR ->
                 knobs.text(knob).toString();
         };
     }

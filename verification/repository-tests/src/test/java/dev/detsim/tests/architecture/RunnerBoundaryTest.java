@@ -27,7 +27,6 @@ import dev.detsim.runner.failure.Explainer;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.jvm.SeedProcesses;
-import dev.detsim.runner.jvm.SpareJvm;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Mode;
@@ -132,7 +131,7 @@ class RunnerBoundaryTest {
     private static boolean startsARun(JavaAccess<?> access) {
         var owner = access.getTargetOwner();
         return JavaClass.Predicates
-                .belongToAnyOf(SeedProcess.class, SeedProcesses.class, SeedRunner.class, SpareJvm.class, Runs.class,
+                .belongToAnyOf(SeedProcess.class, SeedProcesses.class, SeedRunner.class, Runs.class,
                         RunTarget.class, Sides.class, Simulator.class)
                 .test(owner) || owner.getSimpleName().equals("ExperimentJvms")
                 || Set.of("Worlds.run", "Trial.runHere", "Trial.forks", "PlainJvm.results")

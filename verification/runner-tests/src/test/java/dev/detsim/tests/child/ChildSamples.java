@@ -5,12 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.agent.DetsimAgent;
 import dev.detsim.api.Detsim;
 import dev.detsim.junit.Simulation;
-import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.platform.engine.TestExecutionResult;
@@ -114,13 +112,6 @@ class ChildSamples {
         System.out.println(new Shop().owner.length());
     }
 
-    @Simulation(seeds = 2)
-    void failsWithoutTheRaceDetector() throws Exception {
-        assertThat(Detsim.escape("option",
-                () -> ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-Ddev.detsim.seesRaces=true")))
-                .isTrue();
-    }
-
     /** The name of the JVM's main thread outlives a run. */
     @Simulation(seeds = 20)
     void failsAfterAnotherRun() throws Exception {
@@ -128,11 +119,6 @@ class ChildSamples {
                 () -> Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().equals("main"))
                         .peek(thread -> thread.setName("renamed")).toList().size()))
                 .isPositive();
-    }
-
-    @Simulation(seeds = 2)
-    void isAborted() {
-        Assumptions.abort("on purpose");
     }
 
     @Simulation(seeds = Integer.MAX_VALUE)

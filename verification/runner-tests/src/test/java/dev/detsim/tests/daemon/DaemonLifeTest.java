@@ -1,0 +1,103 @@
+package dev.detsim.tests.daemon;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.jacoco.agent.rt.RT;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How a daemon starts, is found and ends. */
+@Tag("slow")
+@Timeout(600)
+class DaemonLifeTest {
+    private static final String PASSED = "greets() SUCCESSFUL";
+
+    private ShopProject project;
+
+    @BeforeEach
+    void create(@TempDir Path directory) throws IOException {
+        project = new ShopProject(directory);
+    }
+
+    @AfterEach
+    void endDaemons() {
+        project.close();
+    }
+
+    /** Reading the pipe to its end would block if the daemon held it open. */
+    @Test
+    void outlivesItsBuildUntilItIsStopped() throws Exception {
+        var first = new ShopProject.Build(
+                new String(project.command("sellsOnce").start().getInputStream().readAllBytes(), UTF_8), "");
+        var daemon = first.daemon().orElseThrow();
+        assertThat(first.output()).containsOnlyOnce("the daemon").contains("Replay: verified in the same JVM");
+        assertThat(Files.getPosixFilePermissions(project.root.resolve("detsim")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+
+        String seed = first.output().replaceFirst("(?s).*?(-Ddetsim.seed=\\d+).*", "$1");
+        var reproduced = project.build(seed, "sellsOnce");
+        assertThat(reproduced.daemon()).contains(daemon);
+        assertThat(reproduced.output()).contains("sellsOnce() FAILED");
+        assertThat(project.build("-Ddetsim.daemon=off", "greets").output()).contains(PASSED).doesNotContain("daemon");
+
+        assertThat(project.build("-Ddetsim.daemon=stop", "greets").output()).contains("stopped 1 daemon", PASSED);
+        ShopProject.awaitEnd(daemon);
+        assertThat(project.daemonFiles()).isEmpty();
+    }
+
+    @Test
+    void theNextBuildWorksAfterAKillAndAfterACrash() throws Exception {
+        var killed = project.build("greets").daemon().orElseThrow();
+        killed.destroyForcibly();
+        ShopProject.awaitEnd(killed);
+
+        assertThat(project.build("greets").output()).contains("started the daemon", PASSED);
+        assertThat(project.build("halts", "greets").output()).contains("running in the daemon", "halts() FAILED",
+                "that runs simulations has exited", PASSED);
+        assertThat(project.build("greets").output()).contains(PASSED);
+    }
+
+    @Test
+    void aSecondBuildGetsAnotherDaemonAndASignalCancelsTheFirst() throws Exception {
+        project.options.put("seeds", "-Ddetsim.seeds=" + Integer.MAX_VALUE);
+        var daemon = project.build("-Ddetsim.seeds=1000", "waits").daemon().orElseThrow();
+        var endless = project.command("-Ddetsim.progress=100ms", "waits").start();
+        try (var output = endless.inputReader(UTF_8)) {
+            assertThat(output.lines().filter(line -> line.contains("daemon")).findFirst())
+                    .contains("detsim: running in the daemon " + daemon.pid());
+            assertThat(output.lines().filter(line -> line.contains("ShopTest.waits")).findFirst()).isPresent();
+
+            var other = project.build("-Ddetsim.seeds=1", "greets");
+            assertThat(other.output()).contains("started the daemon", PASSED).doesNotContain("waits");
+
+            endless.toHandle().destroy();
+            assertThat(output.lines()).noneMatch(line -> line.contains("greets") || line.contains("observed"));
+            ShopProject.awaitEnd(daemon);
+        } finally {
+            endless.destroyForcibly();
+        }
+    }
+
+    @Test
+    void thereIsNoneWithoutAPrivateDirectoryOrWithAnAgentThatWritesAtExit() throws Exception {
+        var coverage = project.root.resolve("jacoco.exec");
+        String jacoco = RT.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+        assertThat(project.build("-javaagent:" + jacoco + "=destfile=" + coverage, "greets").output()).contains(PASSED)
+                .doesNotContain("daemon");
+        assertThat(new String(Files.readAllBytes(coverage), UTF_8)).contains("shop/Shop");
+
+        Files.setPosixFilePermissions(Files.createDirectories(project.root.resolve("detsim")),
+                PosixFilePermissions.fromString("rwxr-xr-x"));
+        assertThat(project.build("greets").output()).contains(PASSED).doesNotContain("daemon");
+        assertThat(project.daemonFiles()).isEmpty();
+    }
+}
