@@ -106,7 +106,7 @@ public final class JvmTuning {
         } else if (simulations.isEmpty() || MORE_WORK.stream().anyMatch(name -> options.get(name).isPresent())) {
             return false;
         }
-        var each = options.get("detsim.seeds").filter(count -> count.matches("\\d{1,9}")).map(Long::valueOf);
+        var each = options.get("detsim.seeds").filter(count -> count.matches("\\d{1,10}")).map(Long::valueOf);
         return simulations.stream().mapToLong(JvmTuning::seeds)
                 .map(own -> own == Integer.MAX_VALUE ? own : each.orElse(own)).sum() <= (isDaemon ? SMALL_SEEDS : FEW_SEEDS);
     }

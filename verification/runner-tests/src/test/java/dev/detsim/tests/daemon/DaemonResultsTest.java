@@ -50,7 +50,7 @@ class DaemonResultsTest {
                 new Change("an annotation", true, shop -> shop.edit("package-info.java", "1", "2")),
                 new Change("a file", true, shop -> shop.write("stock.txt", "2")),
                 new Change("an option", true, shop -> shop.options.put("base", "-Ddetsim.base=40")),
-                new Change("an option's variable", true, shop -> shop.environment.put("DETSIM_PROCESSORS", "2")),
+                new Change("an option's variable", true, shop -> shop.environment.put("DETSIM_DELAYS", "none")),
                 new Change("a resource", false, shop -> shop.write("target/classes/prices.txt", "2")),
                 new Change("a library", false, shop -> shop.edit("Library.java", "return 1", "return 2")),
                 new Change("a property", false, shop -> shop.options.put("name", "-Dshop.name=corner")));
@@ -116,7 +116,7 @@ class DaemonResultsTest {
         var second = project.build(tests);
 
         assertThat(second.isWarm()).as(second.output()).isTrue();
-        assertThat(second.output()).contains("greets(TestReporter) FAILED", "observed bye");
+        assertThat(second.output()).contains("greets(TestReporter) FAILED", "but was: <bye>");
         assertThat(second.results()).isEqualTo(project.buildInCi(tests).results());
     }
 }
