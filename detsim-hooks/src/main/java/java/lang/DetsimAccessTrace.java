@@ -14,6 +14,9 @@ public final class DetsimAccessTrace {
     public static final Object PENDING = new Object();
     /** Instruments the project's own classes, and the library classes that are named. Set by the agent. */
     public static volatile @Nullable Consumer<List<String>> instrument;
+    /** Removes that instrumentation. Set by the agent. */
+    public static volatile @Nullable Runnable restore;
+
     private static final List<Site> SITES = new ArrayList<>();
 
     private DetsimAccessTrace() {

@@ -70,7 +70,8 @@ public final class DetsimProjectHooks {
     static ClassLoader definerOfGenerated(ClassLoader loader, @Nullable String name) {
         ClassLoader definer = DetsimProject.definer(loader, name);
         if (DetsimProject.loader != null && definer == DetsimProject.SYSTEM) {
-            DetsimProject.retire("a class was generated outside of the project's packages: ".concat(String.valueOf(name)));
+            DetsimProject
+                    .retire("a class was generated outside of the project's packages: ".concat(String.valueOf(name)));
         }
         return definer;
     }

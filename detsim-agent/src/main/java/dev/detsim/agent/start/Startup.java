@@ -162,6 +162,7 @@ public final class Startup {
         rewriting.tell(watched);
         DetsimWrites.watch = watched::watch;
         DetsimAccessTrace.instrument = watched::trace;
+        DetsimAccessTrace.restore = watched::stopTracing;
         JnaClasses.install(retransformation);
         retransformation.retransform(OtherAgents.callers());
         retransformation.run();

@@ -73,6 +73,16 @@ final class WatchedFields {
                 : all.contains(type.getName()) && (before == null || !before.contains(type.getName()))));
     }
 
+    /** Undoes {@link #trace}, whose hooks slow down every access. */
+    synchronized void stopTracing() {
+        Set<String> libraryClasses = traced;
+        if (libraryClasses != null) {
+            traced = null;
+            addHooks(loaded(type -> OwnClasses.contain(type.getProtectionDomain())
+                    || libraryClasses.contains(type.getName())));
+        }
+    }
+
     /** Stops watching and tracing, and removes the hooks from the classes of libraries. Those of the project are about to be unloaded. */
     synchronized void reset() {
         wanted = new Wanted(Set.of(), Set.of(), false);

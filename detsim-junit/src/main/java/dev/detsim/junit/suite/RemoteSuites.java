@@ -60,8 +60,9 @@ final class RemoteSuites {
 
     private static boolean canCopy(Map<TestDescriptor, TestEngine> engines) {
         return engines.keySet().stream().flatMap(root -> root.getDescendants().stream()).allMatch(MirroredNode::canCopy)
-                && engines.values().stream().map(Object::getClass).allMatch(type -> Modifier.isPublic(type.getModifiers())
-                        && Stream.of(type.getConstructors()).anyMatch(each -> each.getParameterCount() == 0));
+                && engines.values().stream().map(Object::getClass)
+                        .allMatch(type -> Modifier.isPublic(type.getModifiers())
+                                && Stream.of(type.getConstructors()).anyMatch(each -> each.getParameterCount() == 0));
     }
 
     private void send(Map<TestDescriptor, TestEngine> engines, List<TestDescriptor> simulations,

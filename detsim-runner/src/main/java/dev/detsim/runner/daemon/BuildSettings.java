@@ -20,9 +20,8 @@ final class BuildSettings {
         this.properties = properties;
     }
 
-    /** Replaces the values that differ between builds. */
+    /** Replaces the variables that differ between builds. Each test run does the same for the system properties. */
     static BuildSettings apply(HostMessage.Hello build) {
-        System.getProperties().keySet().removeIf(name -> DaemonKey.isPropertyOfBuild(name.toString()));
         build.properties().forEach(System::setProperty);
         var environment = modifiableEnvironment();
         List.copyOf(environment.keySet()).stream().filter(DaemonKey::isVariableOfBuild).forEach(environment::remove);

@@ -58,7 +58,8 @@ final class ClassPathState {
     }
 
     private static boolean isOwn(Path jar) throws IOException {
-        return OwnClasses.contain(new ProtectionDomain(new CodeSource(jar.toUri().toURL(), (Certificate[]) null), null));
+        return OwnClasses
+                .contain(new ProtectionDomain(new CodeSource(jar.toUri().toURL(), (Certificate[]) null), null));
     }
 
     /** A class loader ignores a file that is no jar. */
@@ -145,6 +146,7 @@ final class ClassPathState {
         }
         var attributes = Files.readAttributes(file, BasicFileAttributes.class);
         return attributes.fileKey()
-                + (attributes.isDirectory() ? "" : " " + attributes.size() + " " + attributes.lastModifiedTime().toInstant());
+                + (attributes.isDirectory() ? ""
+                        : " " + attributes.size() + " " + attributes.lastModifiedTime().toInstant());
     }
 }

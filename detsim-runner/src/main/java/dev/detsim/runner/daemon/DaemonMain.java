@@ -128,7 +128,8 @@ public final class DaemonMain {
     static Optional<String> excessMemory(long used, long ofMachine) {
         long limit = ofMachine / MEMORY_DIVISOR;
         return used <= limit ? Optional.empty()
-                : Optional.of("the daemon kept %d MB of memory, and its limit is %d MB".formatted(used >> 20, limit >> 20));
+                : Optional.of(
+                        "the daemon kept %d MB of memory, and its limit is %d MB".formatted(used >> 20, limit >> 20));
     }
 
     /** Leaves the reason, if there is one, for the next run of the same tests. */

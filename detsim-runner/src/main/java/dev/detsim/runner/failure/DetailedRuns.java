@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /**
  * Runs a failure and its nearest passing run once more, to record their histories and to write the trace viewer page. This is the last stage,
- * because it instruments all of the project's classes.
+ * because it instruments all of the project's classes until the next test starts.
  *
  * @param wasShrunk whether shrinking was attempted, which decides the name of the page
  */

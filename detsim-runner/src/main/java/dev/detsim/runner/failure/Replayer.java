@@ -92,8 +92,8 @@ record Replayer(Trial trial, RunResult first, Experiments experiments, RunFiles 
 
     /** A local build saves the start of a JVM. If the run differs here, a fresh JVM helps to find out why. */
     private Optional<Replayed> inJvmOfSweep(RunOptions options) {
-        if (!trial.around().isLocal() || trial.settings().execution().check() > 0 || !experiments.isWarm()
-                || isUnsafe(first) || files.disks().isPresent()) {
+        if (!trial.around().isLocal() || trial.settings().execution().check() > 0 || !canRunHere()
+                || trial.settings().execution().forks().isPresent() || isUnsafe(first) || files.disks().isPresent()) {
             return Optional.empty();
         }
         var _ = experiments.stages().requireTime();

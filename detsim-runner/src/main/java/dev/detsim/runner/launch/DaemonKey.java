@@ -17,7 +17,8 @@ import java.util.zip.CRC32;
  */
 public record DaemonKey(List<String> lines) implements Serializable {
     private static final List<String> PROPERTY_PREFIXES = List.of("surefire.", "failsafe.", "maven.surefire.",
-            "org.gradle.", "idea.", "dev.detsim.launch.", "dev.detsim.gradle.", "dev.detsim.summary", "dev.detsim.hunt.",
+            "org.gradle.", "idea.", "dev.detsim.launch.", "dev.detsim.gradle.", "dev.detsim.summary",
+            "dev.detsim.hunt.",
             BuildStart.PROPERTY);
     private static final List<String> PROPERTIES = List.of("test", "it.test", "it.failIfNoSpecifiedTests");
     private static final List<String> VARIABLES = List.of("_", "SHLVL", "OLDPWD", "MAVEN_CMD_LINE_ARGS");

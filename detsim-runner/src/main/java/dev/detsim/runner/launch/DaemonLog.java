@@ -25,7 +25,9 @@ final class DaemonLog {
                 String text = new String(file.readNBytes(file.available()), StandardCharsets.UTF_8);
                 text.lines().forEach(last::add);
                 // As without a daemon, such text bypasses Gradle's capture of the output of tests.
-                (GradleWorker.isThisJvm() ? new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8) : System.err).print(text);
+                (GradleWorker.isThisJvm()
+                        ? new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
+                        : System.err).print(text);
             }
         } catch (IOException e) {
             last.add("cannot read the daemon's log: " + e);

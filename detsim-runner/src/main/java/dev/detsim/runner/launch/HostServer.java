@@ -85,6 +85,8 @@ public final class HostServer implements Runnable {
     @SuppressWarnings("IfChainToSwitch") // This class is also compiled for Java 17, which has no pattern switch.
     private HostMessage.Done handle(HostMessage request) throws Throwable {
         if (request instanceof HostMessage.Open open) {
+            System.getProperties().keySet().removeIf(
+                    name -> DaemonKey.isPropertyOfBuild(name.toString()) && !open.properties().containsKey(name));
             open.properties().forEach(System::setProperty);
             hosts.push(TestHost.create(open.hostClass(), open.parameters()));
         } else if (request instanceof HostMessage.ListCases list) {
@@ -92,7 +94,8 @@ public final class HostServer implements Runnable {
         } else if (request instanceof HostMessage.Prepare prepare) {
             hosts.element().prepare(prepare.test());
         } else if (request instanceof HostMessage.TimeAhead ahead) {
-            return new HostMessage.Done(List.of(), List.of(), hosts.element().timeAhead(ahead.test()), new byte[0], null);
+            return new HostMessage.Done(List.of(), List.of(), hosts.element().timeAhead(ahead.test()), new byte[0],
+                    null);
         } else if (request instanceof HostMessage.Run run) {
             return new HostMessage.Done(List.of(), hosts.element().run(run.test(), () -> isCanceled), null);
         } else if (request instanceof HostMessage.Exchange exchange) {

@@ -108,7 +108,8 @@ public final class JvmTuning {
         }
         var each = options.get("detsim.seeds").filter(count -> count.matches("\\d{1,10}")).map(Long::valueOf);
         return simulations.stream().mapToLong(JvmTuning::seeds)
-                .map(own -> own == Integer.MAX_VALUE ? own : each.orElse(own)).sum() <= (isDaemon ? SMALL_SEEDS : FEW_SEEDS);
+                .map(own -> own == Integer.MAX_VALUE ? own : each.orElse(own))
+                .sum() <= (isDaemon ? SMALL_SEEDS : FEW_SEEDS);
     }
 
     static boolean isOption(String name) {

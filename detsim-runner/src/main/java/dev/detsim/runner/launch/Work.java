@@ -38,7 +38,8 @@ public record Work(String tests, OptionValues options, boolean isShort, boolean 
     private static Work of(List<String> tests, Map<String, String> parameters, boolean isShort, boolean seemsQuick) {
         var length = WorkLength.of(System.getProperty("user.dir") + tests, all(parameters));
         return new Work(tests.toString(), options(parameters), isShort,
-                length.flatMap(WorkLength::isCheaperWithC1).orElse(seemsQuick), length.map(WorkLength::file).orElse(""));
+                length.flatMap(WorkLength::isCheaperWithC1).orElse(seemsQuick),
+                length.map(WorkLength::file).orElse(""));
     }
 
     private static OptionValues options(Map<String, String> parameters) {

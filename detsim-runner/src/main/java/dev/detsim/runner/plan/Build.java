@@ -26,7 +26,8 @@ public record Build(Optional<Instant> start) {
     public static Build around() {
         return new Build(Stream.iterate(Optional.of(ProcessHandle.current()), Optional::isPresent,
                 process -> process.flatMap(
-                        one -> one.equals(ProcessHandle.current()) ? TestJvm.parent() : one.parent())).flatMap(Optional::stream).map(ProcessHandle::info)
+                        one -> one.equals(ProcessHandle.current()) ? TestJvm.parent() : one.parent()))
+                .flatMap(Optional::stream).map(ProcessHandle::info)
                 .filter(info -> info.arguments().map(List::of).orElse(List.of()).contains(MAVEN))
                 .flatMap(info -> info.startInstant().stream()).findFirst());
     }

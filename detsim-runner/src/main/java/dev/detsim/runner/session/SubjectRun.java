@@ -63,6 +63,7 @@ final class SubjectRun {
         trial.settings().output().fingerprint().flatMap(earlier -> trial.fingerprint().differenceFrom(earlier))
                 .ifPresent(difference -> trial.print("detsim: " + difference));
         Worlds.prefixOutput(trial.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
+        Worlds.stopTracingAccesses();
         for (var search : searches) {
             if (search.isRequested()) {
                 record.request(search.check());

@@ -40,7 +40,8 @@ class DaemonKeyTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-Xmx1g, true", "-javaagent:/a/detsim-agent-1.jar=debug, true", "-javaagent:/a/mockito-core-5.jar, true",
+    @CsvSource({"-Xmx1g, true", "-javaagent:/a/detsim-agent-1.jar=debug, true",
+        "-javaagent:/a/mockito-core-5.jar, true",
         "-javaagent:/a/jacocoagent.jar=destfile=detsim-agent.jar, false", "-javaagent:/mockito-core/other.jar, false",
         "-agentpath:/a/profiler.so, false", "--module-path=/a, false", "-Xbootclasspath/a:/a.jar, false"})
     void someOptionsRuleOutADaemon(String option, boolean isPossible) {

@@ -276,7 +276,8 @@ abstract class WorldsMojo extends AbstractMojo {
         properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), runner.prefix() + run.id()).toString());
         if (!expressions.value(given, "argLine", "argLine").contains("detsim-agent")) {
             properties.put(PluginDaemon.ADDED,
-                    PluginDaemon.AGENT + " " + argLine.substring(0, argLine.length() - upgrade.argLine().strip().length()));
+                    PluginDaemon.AGENT + " "
+                            + argLine.substring(0, argLine.length() - upgrade.argLine().strip().length()));
         }
         work.ifPresent(length -> properties.put(WorkLength.PROPERTY, length.file()));
         var configuration = runner.only(session.getUserProperties().getProperty("test"),

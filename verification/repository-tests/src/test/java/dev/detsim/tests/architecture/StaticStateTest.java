@@ -17,7 +17,19 @@ class StaticStateTest {
     private static final Pattern IN_A_DAEMON =
             Pattern.compile(".*/detsim-(core|net|fs|check|runner|junit|kafka|postgres|servers.*)/src/main/.*");
     /** These describe the JVM or the machine, last for one run, serve only a test JVM, or are reset by the daemon itself. */
-    private static final List<String> REVIEWED = List.of("Agents.present", "BrokerJars.unpacked", "BuildMemory.TEXTS", "EarlyClasses.names", "EngineCheck.SKIPPED", "GradleWorker.HAS_WARNED", "GradleWorker.SHOWN", "HostDisks.WORLDS", "HostMain.current", "IdleChecks.CHECKS", "Initdb.KNOWN", "InitializerCopy.MADE", "LinePrefix.on", "MemoryLimit.HAS_WARNED", "MissedClasses.searched", "Numbers.PROCESSES", "OpenSessions.latest", "PerBuild.CONDITIONS", "PerBuild.RESETS", "PluginDaemon.connection", "PluginDaemon.isDecided", "PooledCarrier.IDLE", "Product.VERSIONS", "ProgramLoader.KNOWN", "ReplayEntry.ASKED", "ReplayEntry.FOUND", "ReplayOrder.isReplayJvm", "Secrets.EXAMINED", "Secrets.KNOWN", "SeparateLoader.isStarted", "ServerBuilds.KNOWN", "ServerVersion.known", "SessionCheck.OPEN", "SharedOutput.err", "SharedOutput.out", "SharedRunner.current", "SlowRuns.RUNS", "Snapshot.isWarm", "SuiteEntry.LAST", "Surroundings.RUNS", "Surroundings.sharedJvms", "TestHosts.IDLE", "TestJvm.client", "TrimmedFrames.OF_OTHER_JVMS", "Unblocker.captured", "Unblocker.worlds", "VmList.LOCK", "VmList.outside", "VmList.outsideCount", "WorkLength.CHILD_NANOS", "WorkLength.IS_RECORDING", "Workspace.instance", "Workspace.instance");
+    private static final List<String> REVIEWED = List.of("Agents.present", "BrokerJars.unpacked", "BuildMemory.TEXTS",
+            "EarlyClasses.names", "EngineCheck.SKIPPED", "GradleWorker.HAS_WARNED", "GradleWorker.SHOWN",
+            "HostDisks.WORLDS", "HostMain.current", "IdleChecks.CHECKS", "Initdb.KNOWN", "InitializerCopy.MADE",
+            "LinePrefix.on", "MemoryLimit.HAS_WARNED", "MissedClasses.searched", "Numbers.PROCESSES",
+            "OpenSessions.latest", "PerBuild.CONDITIONS", "PerBuild.RESETS", "PluginDaemon.connection",
+            "PluginDaemon.isDecided", "PooledCarrier.IDLE", "Product.VERSIONS", "ProgramLoader.KNOWN",
+            "ReplayEntry.ASKED", "ReplayEntry.FOUND", "ReplayOrder.isReplayJvm", "Secrets.EXAMINED", "Secrets.KNOWN",
+            "SeparateLoader.isStarted", "ServerBuilds.KNOWN", "ServerVersion.known", "SessionCheck.OPEN",
+            "SharedOutput.err", "SharedOutput.out", "SharedRunner.current", "SlowRuns.RUNS", "Snapshot.isWarm",
+            "SuiteEntry.LAST", "Surroundings.RUNS", "Surroundings.sharedJvms", "TestHosts.IDLE", "TestJvm.client",
+            "TrimmedFrames.OF_OTHER_JVMS", "Unblocker.captured", "Unblocker.worlds", "VmList.LOCK", "VmList.outside",
+            "VmList.outsideCount", "WorkLength.CHILD_NANOS", "WorkLength.IS_RECORDING", "Workspace.instance",
+            "Workspace.instance");
 
     @Test
     void mutableStaticFieldsAreResetOrReviewed() {

@@ -34,7 +34,8 @@ class SmallTestJvmsTest {
         var logs = Files.createTempDirectory(directory, "logs");
         var lines = AnotherJvm.of(ChildSamples.class, List.of(sample))
                 .options("-XX:+UnlockDiagnosticVMOptions", "-XX:+LogVMOutput", "-XX:LogFile=" + logs.resolve("%p"))
-                .options(more).environment(Map.of("CI", String.valueOf(isCi), "DETSIM_DAEMON", "off")).run().succeeded();
+                .options(more).environment(Map.of("CI", String.valueOf(isCi), "DETSIM_DAEMON", "off")).run()
+                .succeeded();
         try (var files = Files.list(logs)) {
             var pids = files.map(file -> Long.valueOf(file.getFileName().toString().replace("pid", ""))).toList();
             assertThat(pids).as("no JVM outlives the build").allMatch(pid -> ProcessHandle.of(pid).isEmpty());
@@ -57,7 +58,8 @@ class SmallTestJvmsTest {
         var ci = run(sample, true, "-Ddetsim.races=off");
 
         assertThat(local.report()).contains(SAME)
-                .isEqualTo(ci.report().replace(FRESH, SAME).replace(" -Ddetsim.races=off", "").replace("options", "option"));
+                .isEqualTo(ci.report().replace(FRESH, SAME).replace(" -Ddetsim.races=off", "").replace("options",
+                        "option"));
         assertThat(ci.report()).contains(FRESH);
         assertThat(List.of(local.jvms(), ci.jvms())).containsExactly(2, 3);
     }

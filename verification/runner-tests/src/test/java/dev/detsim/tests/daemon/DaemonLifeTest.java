@@ -3,6 +3,7 @@ package dev.detsim.tests.daemon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.DaemonProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ class DaemonLifeTest {
         assertThat(project.build("-Ddetsim.daemon=off", "greets").output()).contains(PASSED).doesNotContain("daemon");
 
         assertThat(project.build("-Ddetsim.daemon=stop", "greets").output()).contains("stopped 1 daemon", PASSED);
-        ShopProject.awaitEnd(daemon);
+        DaemonProcesses.awaitEnd(daemon);
         assertThat(project.daemonFiles()).isEmpty();
     }
 
@@ -58,7 +59,7 @@ class DaemonLifeTest {
     void theNextBuildWorksAfterAKillAndAfterACrash() throws Exception {
         var killed = project.build("greets").daemon().orElseThrow();
         killed.destroyForcibly();
-        ShopProject.awaitEnd(killed);
+        DaemonProcesses.awaitEnd(killed);
 
         assertThat(project.build("greets").output()).contains("started the daemon", PASSED);
         assertThat(project.build("halts", "greets").output()).contains("running in the daemon", "halts() FAILED",
@@ -81,7 +82,7 @@ class DaemonLifeTest {
 
             endless.toHandle().destroy();
             assertThat(output.lines()).noneMatch(line -> line.contains("greets") || line.contains("observed"));
-            ShopProject.awaitEnd(daemon);
+            DaemonProcesses.awaitEnd(daemon);
         } finally {
             endless.destroyForcibly();
         }

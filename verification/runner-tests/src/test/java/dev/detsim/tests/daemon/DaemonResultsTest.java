@@ -3,6 +3,7 @@ package dev.detsim.tests.daemon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.tests.jvm.AnotherJvm;
+import dev.detsim.tests.jvm.DaemonProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -87,11 +88,15 @@ class DaemonResultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"leaksAnObject, -ea, kept a reference to the project's classes", "escapes, -ea, Detsim.escape was called",
+    @CsvSource({"leaksAnObject, -ea, kept a reference to the project's classes",
+        "escapes, -ea, Detsim.escape was called",
+        "generatesClasses, -ea, outside of the project's packages: lib.Generated",
+        "turnsAssertionsOff, -ea, assertion status",
+        "loadsANativeLibrary, --enable-native-access=ALL-UNNAMED, a native library was loaded",
         "countsInALibrary, -Ddetsim.share=lib., detsim.share named the library class lib.Library"})
     void aBuildThatLeavesStateIsTheLastOfItsDaemon(String test, String option, String reason) throws Exception {
         var first = project.build(option, test);
-        first.daemon().ifPresent(ShopProject::awaitEnd);
+        first.daemon().ifPresent(DaemonProcesses::awaitEnd);
         var second = project.build(option, test);
 
         assertThat(first.output()).contains("started the daemon", test + "() SUCCESSFUL");

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.tests.jvm.AnotherJvm;
+import dev.detsim.tests.jvm.DaemonProcesses;
 import dev.detsim.tests.jvm.ProcessResult;
 import java.io.File;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 import java.util.stream.Collectors;
@@ -28,9 +28,11 @@ final class ShopProject implements AutoCloseable {
     private static final List<String> OWN =
             List.of("Shop.java", "ShopTest.java", "PlainTest.java", "Main.java", "package-info.java");
     /** detsim and JUnit, without the tests of this module. */
-    private static final String DEPENDENCIES = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .filter(entry -> entry.matches(".*(detsim-(api|agent|core|net|fs|runner|junit)|junit-jupiter|gson|opentest4j"
-                    + "|junit-platform-(commons|engine|launcher)|apiguardian|byte-buddy-agent)[^/]*(/target/[^/]*)?"))
+    private static final String DEPENDENCIES = Stream
+            .of(System.getProperty("java.class.path").split(File.pathSeparator))
+            .filter(entry -> entry
+                    .matches(".*(detsim-(api|agent|core|net|fs|natives|runner|junit)|junit-jupiter|gson|jna|opentest4j"
+                            + "|junit-platform-(commons|engine|launcher)|apiguardian|byte-buddy-agent)[^/]*(/target/[^/]*)?"))
             .collect(Collectors.joining(File.pathSeparator));
 
     final Path root;
@@ -123,7 +125,9 @@ final class ShopProject implements AutoCloseable {
     /** Returns the process of a build. Each argument is a JVM option, a method of {@code ShopTest}, or a class. */
     ProcessBuilder command(String... arguments) {
         var parts = Stream.of(arguments).collect(Collectors.partitioningBy(argument -> argument.startsWith("-")));
-        return AnotherJvm.of("shop.Main", requireNonNull(parts.get(false))).classPath(classPath()).options("-ea")
+        return AnotherJvm.of("shop.Main", requireNonNull(parts.get(false))).classPath(classPath())
+                .options("-ea", "--add-opens=java.base/java.lang=ALL-UNNAMED",
+                        "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED")
                 .options(List.copyOf(options.values())).options(requireNonNull(parts.get(true)))
                 .environment(environment).builder().directory(root.toFile());
     }
@@ -152,18 +156,8 @@ final class ShopProject implements AutoCloseable {
         return Stream.ofNullable(root.resolve("detsim").toFile().list()).flatMap(Stream::of).sorted().toList();
     }
 
-    /** Each daemon has a log until it ends. */
     @Override
     public void close() {
-        daemonFiles().stream().filter(name -> name.startsWith("log-"))
-                .flatMap(name -> ProcessHandle.of(Long.parseLong(name.substring("log-".length()))).stream())
-                .filter(ProcessHandle::destroyForcibly).forEach(ShopProject::awaitEnd);
-    }
-
-    /** Waits for a process that is no child of this JVM. In a container, it may stay a zombie, which has no command. */
-    static void awaitEnd(ProcessHandle process) {
-        while (process.isAlive() && process.info().command().isPresent()) {
-            process.onExit().completeOnTimeout(process, 50, TimeUnit.MILLISECONDS).join();
-        }
+        DaemonProcesses.endAll(root);
     }
 }

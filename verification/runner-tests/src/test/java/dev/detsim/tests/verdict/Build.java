@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -82,11 +83,17 @@ record Build(Path home, List<String> tests, List<String> options) {
 
     /** Runs builds one after another in one new JVM. */
     static List<BuildResult> runInChildJvm(List<String> jvmOptions, List<Build> builds) throws Exception {
+        return runInChildJvm(jvmOptions, Map.of(), builds);
+    }
+
+    /** Does the same with further environment variables. */
+    static List<BuildResult> runInChildJvm(List<String> jvmOptions, Map<String, String> environment,
+            List<Build> builds) throws Exception {
         var directories = new ArrayList<String>();
         for (var build : builds) {
             directories.add(build.save().toString());
         }
-        var ended = AnotherJvm.of(BuildMain.class, directories).withAgent().options(jvmOptions)
+        var ended = AnotherJvm.of(BuildMain.class, directories).withAgent().options(jvmOptions).environment(environment)
                 .limit(builds.size() == 1 ? HANG : HANG_OF_SEVERAL).run();
         var results = new ArrayList<BuildResult>();
         for (String directory : directories) {

@@ -1,0 +1,28 @@
+package dev.detsim.tests.jvm;
+
+import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Ends the daemons of a test that has given its builds their own {@code XDG_RUNTIME_DIR}. */
+public final class DaemonProcesses {
+    private static final String LOG = "log-";
+
+    private DaemonProcesses() {
+    }
+
+    /** Kills the daemons of that directory, and waits for their end. Each has a log for as long as it lives. */
+    public static void endAll(Path runtimeDirectory) {
+        Stream.ofNullable(runtimeDirectory.resolve("detsim").toFile().list()).flatMap(Stream::of)
+                .filter(name -> name.startsWith(LOG))
+                .flatMap(name -> ProcessHandle.of(Long.parseLong(name.substring(LOG.length()))).stream())
+                .filter(ProcessHandle::destroyForcibly).forEach(DaemonProcesses::awaitEnd);
+    }
+
+    /** Waits for a process that is no child of this JVM. In a container, it may stay a zombie, which has no command. */
+    public static void awaitEnd(ProcessHandle process) {
+        while (process.isAlive() && process.info().command().isPresent()) {
+            process.onExit().completeOnTimeout(process, 50, TimeUnit.MILLISECONDS).join();
+        }
+    }
+}
