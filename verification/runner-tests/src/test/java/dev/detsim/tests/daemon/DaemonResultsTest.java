@@ -92,7 +92,7 @@ class DaemonResultsTest {
         "escapes, -ea, Detsim.escape was called",
         "generatesClasses, -ea, outside of the project's packages: lib.Generated",
         "turnsAssertionsOff, -ea, assertion status",
-        "loadsANativeLibrary, --enable-native-access=ALL-UNNAMED, a native library was loaded",
+        "loadsANativeLibrary, -Ddetsim.natives=shop., a native library was loaded",
         "countsInALibrary, -Ddetsim.share=lib., detsim.share named the library class lib.Library"})
     void aBuildThatLeavesStateIsTheLastOfItsDaemon(String test, String option, String reason) throws Exception {
         var first = project.build(option, test);

@@ -31,7 +31,7 @@ final class ShopProject implements AutoCloseable {
     private static final String DEPENDENCIES = Stream
             .of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> entry
-                    .matches(".*(detsim-(api|agent|core|net|fs|natives|runner|junit)|junit-jupiter|gson|jna|opentest4j"
+                    .matches(".*(detsim-(api|agent|core|net|fs|natives|runner|junit)|junit-jupiter|gson|opentest4j"
                             + "|junit-platform-(commons|engine|launcher)|apiguardian|byte-buddy-agent)[^/]*(/target/[^/]*)?"))
             .collect(Collectors.joining(File.pathSeparator));
 

@@ -1,12 +1,14 @@
 package dev.detsim.tests.jvm;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Ends the daemons of a test that has given its builds their own {@code XDG_RUNTIME_DIR}. */
 public final class DaemonProcesses {
     private static final String LOG = "log-";
+    private static final Duration HANG = Duration.ofMinutes(2);
 
     private DaemonProcesses() {
     }
@@ -21,7 +23,11 @@ public final class DaemonProcesses {
 
     /** Waits for a process that is no child of this JVM. In a container, it may stay a zombie, which has no command. */
     public static void awaitEnd(ProcessHandle process) {
+        long start = System.nanoTime();
         while (process.isAlive() && process.info().command().isPresent()) {
+            if (System.nanoTime() - start > HANG.toNanos()) {
+                throw new AssertionError("the process " + process.pid() + " has not ended");
+            }
             process.onExit().completeOnTimeout(process, 50, TimeUnit.MILLISECONDS).join();
         }
     }
