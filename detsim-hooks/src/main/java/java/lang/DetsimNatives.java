@@ -61,7 +61,11 @@ public final class DetsimNatives {
 
     /** Whether the caller of the JDK is such a class. */
     static boolean isAskedByAdmitted() {
-        return admits(caller());
+        boolean isAdmitted = admits(caller());
+        if (isAdmitted) {
+            DetsimProject.retire("a native library was loaded");
+        }
+        return isAdmitted;
     }
 
     /** Returns the name of the class that has called the JDK or the core; empty if there is none. */
