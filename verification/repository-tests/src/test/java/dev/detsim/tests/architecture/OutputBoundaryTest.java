@@ -27,7 +27,8 @@ class OutputBoundaryTest {
     /** Only the stated failure of a plan quotes the program, and {@code StatedFailure} masks it. */
     private static final List<String> PLANS = List.of("Corpus", "KeptPlan", "PlanFile", "WorldRun");
     /** They print detsim's own words, or results that another class has masked. */
-    private static final List<String> NO_DATA = List.of("Agents", "BuildMemory", "ChildJvm", "Connection", "Execution",
+    private static final List<String> NO_DATA = List.of("Agents", "BuildMemory", "ChildJvm", "Connection", "DaemonLog",
+            "DaemonMain", "Daemons", "Execution",
             "HashFile", "HostMain", "HostServer",
             "MemoryLimit", "OrdinaryReplay", "ProjectJvm", "ProofLedger", "ReplayMain", "SearchMemory", "SessionCheck",
             "Simulator", "SkipOption",
