@@ -187,7 +187,8 @@ final class Rewriting implements ClassFileTransformer {
         ApiCalls calls = ApiCalls.in(classFile);
         DetsimClasses.buggifyPlaces.addAll(calls.buggify());
         DetsimClasses.assertions.putAll(calls.assertions());
-        if (project instanceof ProjectClasses classes) {
+        ProjectClasses classes = project;
+        if (classes != null) {
             classes.loading(name, calls);
         }
         StaticsTransformer own = statics;

@@ -18,7 +18,7 @@ public final class ProjectScope {
 
     /** Returns whether the classes of a package can be loaded anew. */
     public static boolean canReload(String packageName) {
-        return DetsimProject.agent instanceof DetsimProject.Agent agent && agent.canReload(packageName);
+        return agent().canReload(packageName);
     }
 
     /** Makes the classes of these packages load anew. None of them may have been loaded outside of a scope. */

@@ -95,6 +95,7 @@ public final class DaemonMain {
         if (!server.isIdle() || mustEnd(settings.change().or(ProjectScope::obstacle), hello)) {
             return Optional.empty();
         }
+        Files.write(directory.log(PID), new byte[0]);
         // A build that follows at once finds the socket, and waits for the cleanup.
         var listener = new DaemonListener(directory.idleSocket(name, PID));
         HostMain.disconnect();
@@ -103,8 +104,7 @@ public final class DaemonMain {
             WorkLength.recordNow(workFile);
         }
         RewrittenClasses.store();
-        Files.write(directory.log(PID), new byte[0]);
-        if (mustEnd(scope.close().or(DaemonMain::excessMemory), hello)) {
+        if (mustEnd(scope.close(), hello) || usesTooMuchMemory()) {
             return Optional.empty();
         }
         directory.keepOnly(DaemonDirectory.MOST_IDLE);
@@ -117,19 +117,15 @@ public final class DaemonMain {
                         .filter(_ -> !PerBuild.isUpToDate()));
     }
 
-    private static Optional<String> excessMemory() {
+    private static boolean usesTooMuchMemory() {
         var memory = ManagementFactory.getMemoryMXBean();
-        long used = memory.getHeapMemoryUsage().getCommitted() + memory.getNonHeapMemoryUsage().getCommitted();
-        return excessMemory(used,
+        return isTooMuch(memory.getHeapMemoryUsage().getCommitted() + memory.getNonHeapMemoryUsage().getCommitted(),
                 ((OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean()).getTotalMemorySize());
     }
 
-    /** Describes a use of memory that is too high for a machine. Both numbers are in bytes. */
-    static Optional<String> excessMemory(long used, long ofMachine) {
-        long limit = ofMachine / MEMORY_DIVISOR;
-        return used <= limit ? Optional.empty()
-                : Optional.of(
-                        "the daemon kept %d MB of memory, and its limit is %d MB".formatted(used >> 20, limit >> 20));
+    /** Returns whether an idle daemon must not keep so many of a machine's bytes. */
+    static boolean isTooMuch(long used, long ofMachine) {
+        return used > ofMachine / MEMORY_DIVISOR;
     }
 
     /** Leaves the reason, if there is one, for the next run of the same tests. */

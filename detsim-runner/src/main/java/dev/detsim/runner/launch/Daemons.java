@@ -24,6 +24,8 @@ public final class Daemons {
     /** A daemon that does not answer in this time has been suspended. */
     private static final Duration ANSWER_TIMEOUT = Duration.ofSeconds(15);
     private static final Duration START_POLL = Duration.ofMillis(20);
+    /** By default, the first full collections return no memory to the system. */
+    private static final String SHRINKS_AT_ONCE = "-XX:-ShrinkHeapInSteps";
     private static final String MAIN = "dev.detsim.runner.daemon.DaemonMain";
 
     private final DaemonDirectory directory;
@@ -96,7 +98,7 @@ public final class Daemons {
     private Optional<Connection> start(String name) throws IOException, InterruptedException {
         var log = directory.path().resolve("new-" + ProcessHandle.current().pid());
         var process = child.launch(DaemonKey.withoutOptionsOfBuild(child.untuned()),
-                List.of(MAIN, work.file(), directory.path().toString(), name),
+                List.of(SHRINKS_AT_ONCE, MAIN, work.file(), directory.path().toString(), name),
                 builder -> builder.redirectInput(new File("/dev/null"))
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
         Optional<Connection> connection = Optional.empty();

@@ -55,7 +55,7 @@ public final class TestClassPath {
         try (var jar = Files.isRegularFile(Path.of(entry)) ? new JarFile(entry) : null) {
             var manifest = jar == null ? null : jar.getManifest();
             var others = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
-            return others == null || jar.stream().anyMatch(one -> !one.getName().startsWith("META-INF/"))
+            return jar == null || others == null || jar.stream().anyMatch(one -> !one.getName().startsWith("META-INF/"))
                     ? Stream.of(entry)
                     : Stream.of(others.strip().split("\\s+"))
                             .map(other -> Path.of(Path.of(entry).toUri().resolve(other)).toString());

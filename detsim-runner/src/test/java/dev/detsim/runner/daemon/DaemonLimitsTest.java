@@ -22,7 +22,7 @@ class DaemonLimitsTest {
 
     @Test
     void aDaemonMayKeepATwelfthOfTheMemory() {
-        assertThat(DaemonMain.excessMemory(1L << 30, 12L << 30)).isEmpty();
-        assertThat(DaemonMain.excessMemory(2L << 30, 12L << 30)).get().asString().contains("2048 MB", "1024 MB");
+        assertThat(DaemonMain.isTooMuch(1L << 30, 12L << 30)).isFalse();
+        assertThat(DaemonMain.isTooMuch((1L << 30) + 1, 12L << 30)).isTrue();
     }
 }

@@ -55,6 +55,7 @@ class MocksInADaemonTest {
         }
 
         @Simulation(seed = 0)
+        @SuppressWarnings("DirectInvocationOnMock") // The mocks themselves are under test.
         void mocks() {
             var prices = mock(Prices.class);
             var stock = mock(Stock.class);
