@@ -3,6 +3,7 @@ package dev.detsim.core.run;
 import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.secret.Secrets;
 import java.io.File;
+import java.lang.ref.WeakReference;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 /** The life of the project's classes during one build, in a JVM that may serve further builds. No simulation may run when it opens or closes. */
 public final class ProjectScope {
     private final Set<String> packages;
+    private WeakReference<ClassLoader> closed = new WeakReference<>(null);
 
     private ProjectScope(Set<String> packages) {
         this.packages = packages;
@@ -56,20 +58,23 @@ public final class ProjectScope {
                 .map(_ -> "a native library was loaded");
     }
 
-    /**
-     * Drops the classes and all state of the build, and returns what rules out a further build. A full garbage collection then shows whether
-     * anything still refers to those classes or to their objects, which finds the leaks that no rule has foreseen.
-     */
-    public Optional<String> close() {
+    /** Drops the classes and all state of the build. */
+    public void close() {
         PerBuild.end();
         Secrets.forget();
         agent().end();
-        var loader = DetsimProject.end(packages);
+        closed = DetsimProject.end(packages);
+    }
+
+    /**
+     * Returns whether nothing refers to the classes of a closed scope, or to their objects. That takes a full garbage collection, and finds
+     * the leaks that no rule has foreseen.
+     */
+    public boolean isUnloaded() {
         System.gc();
-        if (!loader.refersTo(null)) {
+        if (!closed.refersTo(null)) {
             JvmSetup.clearSoftReferences();
         }
-        return obstacle().or(() -> Optional.of("a library or the JDK kept a reference to the project's classes")
-                .filter(_ -> !loader.refersTo(null)));
+        return closed.refersTo(null);
     }
 }

@@ -32,6 +32,8 @@ public final class DaemonMain {
     private static final Duration FIRST_WAIT = Duration.ofSeconds(30);
     /** All idle daemons together use at most a quarter of the machine's memory. */
     private static final int MEMORY_DIVISOR = 4 * DaemonDirectory.MOST_IDLE;
+    /** The time in which cleaners run and idle carrier threads end. Until then, they may refer to the last simulation. */
+    private static final Duration SETTLING_TIME = Duration.ofMillis(1200);
     private static final long PID = ProcessHandle.current().pid();
 
     private final DaemonDirectory directory;
@@ -104,7 +106,8 @@ public final class DaemonMain {
             WorkLength.recordNow(workFile);
         }
         RewrittenClasses.store();
-        if (mustEnd(scope.close(), hello) || usesTooMuchMemory()) {
+        scope.close();
+        if (mustEnd(ProjectScope.obstacle(), hello) || mustEnd(leak(scope), hello) || usesTooMuchMemory()) {
             return Optional.empty();
         }
         directory.keepOnly(DaemonDirectory.MOST_IDLE);
@@ -115,6 +118,15 @@ public final class DaemonMain {
         return !build.key().equals(key) ? Optional.of("the settings have changed")
                 : classPath.change().or(() -> Optional.of("the class path of a node has changed")
                         .filter(_ -> !PerBuild.isUpToDate()));
+    }
+
+    private static Optional<String> leak(ProjectScope closed) throws InterruptedException {
+        if (closed.isUnloaded()) {
+            return Optional.empty();
+        }
+        Thread.sleep(SETTLING_TIME);
+        return closed.isUnloaded() ? Optional.empty()
+                : Optional.of("a library or the JDK kept a reference to the project's classes");
     }
 
     private static boolean usesTooMuchMemory() {
