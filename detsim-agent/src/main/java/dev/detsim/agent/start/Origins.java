@@ -29,7 +29,7 @@ final class Origins {
 
     static Origin of(@Nullable ClassLoader loader, @Nullable ProtectionDomain domain, String name) {
         String jar = jarOf(domain);
-        return new Origin(DetsimProjectHooks.visible(loader), OwnClasses.contain(domain) || isCopyOfOwn(domain, name),
+        return new Origin(loader, OwnClasses.contain(domain) || isCopyOfOwn(domain, name),
                 jar.isEmpty() || !MARKED_JARS.computeIfAbsent(jar, Origins::hasMarker), jar);
     }
 

@@ -119,7 +119,8 @@ final class Rewriting implements ClassFileTransformer {
         try {
             return CachedModules.contains(module) ? ofJdk(name, redefined != null, classFile)
                     : withJnaBodies(redefined,
-                            ofApplication(module, Origins.of(loader, domain, name), name, redefined != null, classFile),
+                            ofApplication(module, Origins.of(DetsimProjectHooks.visible(loader), domain, name), name,
+                                    redefined != null, classFile),
                             classFile);
         } catch (StackOverflowError e) {
             // Any call could overflow again, and the JVM would swallow that too.
