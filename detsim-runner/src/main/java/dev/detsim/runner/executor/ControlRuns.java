@@ -84,13 +84,16 @@ final class ControlRuns implements Controls {
                         .anyMatch(run -> run.tests().containsKey(test) && run.of(test).passed()));
     }
 
-    /** A saved plan can also choose what a power failure loses. */
+    /**
+     * A saved plan can also choose what a power failure loses. No budget cuts this run off, because its failure would then look like a race
+     * condition, which a baseline entry may excuse.
+     */
     @Override
     public Set<EntryId> undisturbedFailures(long seed) {
         return undisturbed.computeIfAbsent(seed, _ -> {
             var options = UndisturbedRun.of(options(seed));
             var plan = options.plan().with(options.plan().settings().without(PlanSettings.Option.DISKSTATES));
-            return runs.context().triage().failuresIn(target.run(runs.limited(options.planned(plan))));
+            return runs.context().triage().failuresIn(target.run(options.planned(plan)));
         });
     }
 
