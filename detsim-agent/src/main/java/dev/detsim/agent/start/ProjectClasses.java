@@ -22,9 +22,11 @@ final class ProjectClasses implements DetsimProject.Agent {
         this.stopWatching = stopWatching;
     }
 
+    /** Some of detsim's modules are rewritten like an application, and look like the project's own in a build that has detsim as a module. */
     @Override
     public boolean canReload(String packageName) {
         return !Exclusions.contains(packageName.replace('.', '/') + "/Any")
+                && !packageName.matches("dev\\.detsim\\.(check|kafka|testcontainers)(\\..*)?")
                 && DetsimClasses.early.stream().noneMatch(name -> packageOf(name).equals(packageName));
     }
 
