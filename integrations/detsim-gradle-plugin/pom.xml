@@ -63,6 +63,7 @@
                 <source>../../detsim-core/src/main/java/dev/detsim/core/secret</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/command</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/names</source>
+                <source>../../detsim-runner/src/main/java/dev/detsim/runner/progress</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/upgrade</source>
               </sources>
             </configuration>

@@ -36,6 +36,8 @@ public final class DetsimCarrier extends Thread {
     volatile boolean stopped;
     /** Nesting of real mode. */
     int real;
+    /** The real time at which real mode began, if the world {@linkplain DetsimWorld#timesRealMode times} it. */
+    long realSince;
     /** Whether real mode has marked the mounted thread as pinned. */
     boolean marked;
     /** Whether the mounted thread had its parking permit when real mode began. */

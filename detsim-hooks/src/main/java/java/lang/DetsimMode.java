@@ -89,6 +89,9 @@ public final class DetsimMode {
             if (c.real++ == 0) {
                 c.outer = c.inside;
                 c.inside = null;
+                if (c.outer != null && c.outer.timesRealMode) {
+                    c.realSince = System.nanoTime();
+                }
                 c.marked = c.current != null && DetsimVirtualThreads.get().pin(c.current);
             }
         }
@@ -117,6 +120,9 @@ public final class DetsimMode {
         if (active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.real > 0) {
             if (--c.real == 0) {
                 c.inside = c.outer;
+                if (c.outer != null && c.outer.timesRealMode) {
+                    c.outer.realModeNanos += System.nanoTime() - c.realSince;
+                }
                 if (c.marked) {
                     DetsimVirtualThreads.get().unpin(c.current);
                 }

@@ -1,8 +1,5 @@
 package java.lang;
 
-import java.security.SecureRandom;
-import java.util.Collections;
-import java.util.Random;
 import jdk.internal.misc.Unsafe;
 
 /** The streams of random numbers for code that gives no seed, one for each purpose. */
@@ -46,6 +43,11 @@ public final class DetsimRandom {
             U.putLong(thread, SEED, seed);
             U.putInt(thread, SECONDARY, secondary);
         }
+    }
+
+    /** Returns a number that changes whenever a thread takes a value from its {@code ThreadLocalRandom}. */
+    public static long stateOf(Thread thread) {
+        return U.getLong(thread, SEED);
     }
 
     /** Gives a new thread the state of its {@code ThreadLocalRandom}, so that nothing is initialised lazily. */

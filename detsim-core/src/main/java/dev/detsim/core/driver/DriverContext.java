@@ -8,6 +8,7 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import java.net.InetAddress;
@@ -38,6 +39,10 @@ public interface DriverContext {
 
     /** The program is shown the time of a file, in nanoseconds since 1970. */
     void showTime(long time);
+
+    /** Notes that the program sees something that the seed has chosen, other than a time. */
+    default void seedDecides(SeedInput input) {
+    }
 
     /**
      * Has the loop run {@code action} in {@code delay} nanoseconds of virtual time, between two steps. The action must not

@@ -66,9 +66,13 @@ public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<
                 shown);
     }
 
-    /** What all is drawn from: seed and test. */
+    /**
+     * What all is drawn from: seed and test. If other tests run first, the class of the first one takes the place of the test. Runs
+     * that start with the same classes are therefore equal for as long as those run.
+     */
     public long key() {
-        return test.isEmpty() ? seed : Draws.key(seed, test);
+        String name = settings.get(PlanSettings.Option.AFTER).map(tests -> tests.split("[,#]", 2)[0]).orElse(test);
+        return name.isEmpty() ? seed : Draws.key(seed, name);
     }
 
     /** Returns a copy that leaves its schedule at a cut. */

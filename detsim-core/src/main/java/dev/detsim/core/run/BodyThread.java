@@ -11,7 +11,7 @@ record BodyThread(World world, SimBody body) implements Runnable {
         try {
             var sim = new WorldSim(world);
             world.allowContainers(sim);
-            world.handling
+            world.listing
                     .ifPresent(own -> own.addTest(body instanceof HostedBody hosted ? hosted.host() : body.getClass()));
             body.run(sim);
             sim.end();

@@ -4,6 +4,7 @@ import dev.detsim.EscapeError;
 import dev.detsim.InvariantViolation;
 import dev.detsim.api.Surroundings;
 import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.world.World;
 import dev.detsim.core.world.handling.ErrorHandling;
 import java.lang.StackWalker.StackFrame;
@@ -24,8 +25,11 @@ final class WorldSurroundings extends Surroundings {
 
     @Override
     protected boolean buggify() {
-        return World.of(DetsimWorld.current()) instanceof World world && !world.hooks().isInitializing()
-                && world.choices.buggify(site());
+        if (World.of(DetsimWorld.current()) instanceof World world && !world.hooks().isInitializing()) {
+            world.log.seedReads.add(SeedInput.RANDOM);
+            return world.choices.buggify(site());
+        }
+        return false;
     }
 
     private static String site() {
@@ -79,6 +83,7 @@ final class WorldSurroundings extends Surroundings {
                 throw refusal;
             }
             world.log.count(CounterNames.ESCAPES + why, 1);
+            world.log.seedReads.add(SeedInput.IO);
         }
         DetsimProject.retire("Detsim.escape was called");
         DetsimMode.enterReal();

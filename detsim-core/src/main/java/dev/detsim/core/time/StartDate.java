@@ -19,10 +19,12 @@ public final class StartDate {
             "a date from 1970 to 2199, such as 2028-02-29, or a date and time, such as 2028-02-29T23:59:50Z";
     private static final Instant END = Instant.parse("2200-01-01T00:00:00Z");
     private final long nanos;
+    private final Runnable onAsked;
     private boolean asked;
 
-    /** The date at which a world begins that {@link #parse} would accept. */
-    public StartDate(Instant date) {
+    /** The date at which a world begins that {@link #parse} would accept. The action runs whenever the program sees a date. */
+    public StartDate(Instant date, Runnable onAsked) {
+        this.onAsked = onAsked;
         nanos = TimeUnit.SECONDS.toNanos(date.getEpochSecond()) + date.getNano();
     }
 
@@ -34,11 +36,14 @@ public final class StartDate {
     /** The program sees what {@link #at} has given. */
     public void ask() {
         asked = true;
+        onAsked.run();
     }
 
     /** The program sees the time of a file: one that is older than the world shows nothing of its date. */
     public void show(long time) {
-        asked |= time >= nanos;
+        if (time >= nanos) {
+            ask();
+        }
     }
 
     /** Whether the program has seen a date. */

@@ -1,6 +1,7 @@
 package dev.detsim.core.trace;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a run has recorded for a search: that for the cause of its failure, or an exhaustive one.
@@ -12,12 +13,20 @@ import java.util.List;
  * @param sharing  the hash codes of the pairs of lines that the race detector has seen sharing memory between threads
  * @param recomputed the caches that the race detector has let a second thread compute
  * @param handling what the search of error handling asks for
+ * @param surveyed empty unless the options have asked for a survey
  */
 public record Evidence(List<TraceEvent> history, CutResult cut, Survey survey, List<String> suspects,
         List<DeviceCall> calls,
-        List<Handover> handovers, List<Integer> sharing, List<RecomputedCache> recomputed, HandlingSurvey handling) {
+        List<Handover> handovers, List<Integer> sharing, List<RecomputedCache> recomputed, HandlingSurvey handling,
+        Optional<SurveyResult> surveyed) {
     /** No evidence. */
     public static final Evidence NONE =
             new Evidence(List.of(), CutResult.NONE, Survey.NONE, List.of(), List.of(), List.of(), List.of(), List.of(),
-                    HandlingSurvey.NONE);
+                    HandlingSurvey.NONE, Optional.empty());
+
+    /** Returns the evidence of a survey without its calls. */
+    public Evidence onlySurvey() {
+        return new Evidence(List.of(), CutResult.NONE, Survey.NONE, List.of(), List.of(), List.of(), List.of(),
+                List.of(), HandlingSurvey.NONE, surveyed);
+    }
 }

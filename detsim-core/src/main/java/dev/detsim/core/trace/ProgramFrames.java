@@ -25,7 +25,12 @@ public final class ProgramFrames {
 
     /** Returns whether a frame belongs to detsim, or to the JDK code through which detsim calls a test. */
     public static boolean isDetsim(StackTraceElement frame) {
-        return DETSIM.matcher(frame.getClassName()).matches();
+        return isDetsim(frame.getClassName());
+    }
+
+    /** Does the same for the name of a class. */
+    public static boolean isDetsim(String className) {
+        return DETSIM.matcher(className).matches();
     }
 
     /** Returns whether a frame belongs to the program, and not to detsim, the JDK or a test library. */

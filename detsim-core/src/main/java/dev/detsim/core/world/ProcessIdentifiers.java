@@ -1,8 +1,10 @@
 package dev.detsim.core.world;
 
 import dev.detsim.core.process.Initializer;
+import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.SeedReads;
 import dev.detsim.core.world.lifecycle.Processes;
 import org.jspecify.annotations.Nullable;
 
@@ -10,8 +12,10 @@ import org.jspecify.annotations.Nullable;
 final class ProcessIdentifiers extends DetsimIdentifiers {
     private final Threads threads;
     private final Processes processes;
+    private final SeedReads seedReads;
 
-    ProcessIdentifiers(Threads threads, Processes processes) {
+    ProcessIdentifiers(Threads threads, Processes processes, SeedReads seedReads) {
+        this.seedReads = seedReads;
         this.threads = threads;
         this.processes = processes;
     }
@@ -29,12 +33,14 @@ final class ProcessIdentifiers extends DetsimIdentifiers {
 
     @Override
     public int hashFor(Class<?> type) {
+        seedReads.addHash(type);
         Initializer initializer = initializer();
         return initializer == null ? processes.current().numbers().nextHash(type) : initializer.hashFor(type);
     }
 
     @Override
     public long salt(long shared) {
+        seedReads.add(SeedInput.HASH_ORDER);
         return initializer() == null ? processes.current().numbers().salt() : shared;
     }
 

@@ -6,6 +6,7 @@ import dev.detsim.core.command.Commands;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.trace.Kind;
+import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
@@ -56,6 +57,7 @@ final class ProcessRuntime extends DetsimRuntime {
     /** Also records an unusual number as an event, the first time that the program sees it. */
     @Override
     public int availableProcessors() {
+        log.seedReads.addUnlessOfJUnit(SeedInput.MACHINE);
         if (!reportedProcessors && processors != RunPlan.USUAL_PROCESSORS) {
             reportedProcessors = true;
             events.add(Kind.PROCESS, processes.current().host().name(),
@@ -71,6 +73,7 @@ final class ProcessRuntime extends DetsimRuntime {
 
     @Override
     public ForkJoinPool commonPool() {
+        log.seedReads.add(SeedInput.MACHINE);
         SimProcess process = processes.current();
         if (process.pool() == null) {
             int wanted = Integer.getInteger(PARALLELISM, Math.max(1, processors - 1));
@@ -90,6 +93,7 @@ final class ProcessRuntime extends DetsimRuntime {
 
     @Override
     public DetsimBeans beans() {
+        log.seedReads.add(SeedInput.MACHINE);
         return new ProcessBeans(threads, processes.current());
     }
 
@@ -150,6 +154,7 @@ final class ProcessRuntime extends DetsimRuntime {
 
     @Override
     public Process start(ProcessBuilder builder, boolean expectsNone) throws IOException {
+        log.seedReads.add(SeedInput.IO);
         SimProcess process = processes.current();
         events.add(Kind.PROCESS, process.host().name(), () -> "runs " + String.join(" ", builder.command()));
         Process child = new Commands(List.of(process.commands(), processes.body().commands()),

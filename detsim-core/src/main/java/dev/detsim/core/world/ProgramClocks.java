@@ -5,9 +5,11 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.process.Uptime;
 import dev.detsim.core.schedule.CpuTime;
 import dev.detsim.core.time.StartDate;
+import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.SeedReads;
 import org.jspecify.annotations.Nullable;
 
 /** The JDK's clocks as simulated programs read them. All times are in nanoseconds. */
@@ -21,12 +23,15 @@ final class ProgramClocks {
     private final Threads threads;
     private final Stepper stepper;
     private final SchedulingPoints points;
+    private final SeedReads seedReads;
     /** The initial value of {@code System.nanoTime}. It is equal on all nodes, so that a test can compare their readings. */
     private final long uptime;
     /** Null unless the run lifts {@link Limit#NO_WORK_TIME}. */
     private final @Nullable WorkTime work;
 
-    ProgramClocks(RunOptions options, StartDate date, Threads threads, Stepper stepper, SchedulingPoints points) {
+    ProgramClocks(RunOptions options, StartDate date, Threads threads, Stepper stepper, SchedulingPoints points,
+            SeedReads seedReads) {
+        this.seedReads = seedReads;
         this.date = date;
         this.threads = threads;
         this.stepper = stepper;
@@ -39,6 +44,7 @@ final class ProgramClocks {
     long nanoTime() {
         SimThread reader = threads.running();
         long now = read(reader);
+        seedReads.addUnlessOfJUnit(SeedInput.CLOCK);
         return isInitializing(reader) ? INITIALIZER_NANOS : uptime + now;
     }
 

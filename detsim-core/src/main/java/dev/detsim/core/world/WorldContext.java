@@ -20,6 +20,7 @@ import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent.Reach;
@@ -106,6 +107,11 @@ final class WorldContext implements DriverContext {
     @Override
     public void showTime(long time) {
         clocks.show(time);
+    }
+
+    @Override
+    public void seedDecides(SeedInput input) {
+        log.seedReads.add(input);
     }
 
     @Override

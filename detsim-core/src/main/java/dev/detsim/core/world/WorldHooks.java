@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.vm.HasInbox;
 import dev.detsim.core.vm.Inbox;
 import dev.detsim.core.vm.SimThread;
@@ -202,6 +203,7 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
         if (thread == null) {
             throw new IllegalStateException("an invariant must not use random numbers: it may only read state");
         }
+        log.seedReads.add(SeedInput.RANDOM);
         long bits = thread.draw(purpose);
         log.fold(thread, Kind.DRAW, bits);
         return bits;
@@ -224,6 +226,7 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
 
     @Override
     public DetsimNetwork network() {
+        log.seedReads.add(SeedInput.IO);
         return escapes.requireNetwork();
     }
 

@@ -27,7 +27,7 @@ class StartDateTest {
 
     @Test
     void whoeverAsksIsRemembered() {
-        StartDate date = new StartDate(Instant.parse("2199-12-31T23:59:59.999999999Z"));
+        StartDate date = new StartDate(Instant.parse("2199-12-31T23:59:59.999999999Z"), () -> {});
         assertThat(date.at(2)).isEqualTo(7_258_118_400_000_000_001L);
         assertThat(date.isAsked()).isFalse();
         date.show(7_258_118_399_999_999_998L);

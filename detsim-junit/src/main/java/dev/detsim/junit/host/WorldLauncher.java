@@ -1,5 +1,7 @@
 package dev.detsim.junit.host;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.core.run.Worlds;
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.extension.WorldExtension;
@@ -11,10 +13,13 @@ import java.util.Enumeration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.platform.commons.util.ClassNamePatternFilterUtils;
+import org.junit.platform.engine.ConfigurationParameters;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.TestEngine;
 import org.junit.platform.engine.TestExecutionResult;
@@ -87,8 +92,11 @@ public final class WorldLauncher {
         var parameters = new HashMap<>(own);
         parameters.putAll(FORCED);
         parameters.putAll(more);
-        return LauncherDiscoveryRequestBuilder.request().selectors(selectors).filters(filter)
-                .configurationParameters(parameters)
+        var builder = LauncherDiscoveryRequestBuilder.request();
+        if (!own.containsKey(ORDER) && parameters.containsKey(ORDER)) {
+            builder.parentConfigurationParameters(new OrderSeed(requireNonNull(parameters.remove(ORDER))));
+        }
+        return builder.selectors(selectors).filters(filter).configurationParameters(parameters)
                 .enableImplicitConfigurationParameters(false).build();
     }
 
@@ -128,6 +136,28 @@ public final class WorldLauncher {
         }
         listeners.add(listener);
         return listeners.toArray(TestExecutionListener[]::new);
+    }
+
+    /** Supplies the seed of Jupiter's random orders, and tells the world when a class uses it. */
+    private record OrderSeed(String seed) implements ConfigurationParameters {
+        @Override
+        public Optional<String> get(String key) {
+            if (!key.equals(ORDER)) {
+                return Optional.empty();
+            }
+            Worlds.seedIsUsed();
+            return Optional.of(seed);
+        }
+
+        @Override
+        public Optional<Boolean> getBoolean(String key) {
+            return Optional.empty();
+        }
+
+        @Override
+        public Set<String> keySet() {
+            return Collections.emptySet();
+        }
     }
 
     /** The context class loader while Jupiter detects extensions, which it does before it reports that the engine has started. */

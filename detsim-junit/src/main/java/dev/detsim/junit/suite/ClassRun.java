@@ -1,11 +1,14 @@
 package dev.detsim.junit.suite;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.session.TestSession;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -34,7 +38,15 @@ final class ClassRun {
     private Optional<String> obstacle = Optional.empty();
     private boolean hasRun;
     private boolean hasSharedResources;
-    private Optional<ClassResults> results = Optional.empty();
+    private Duration timeSoFar = Duration.ZERO;
+    /** What is left to do after its sweeps: it returns the results, or throws what has ended them. Null unless it is between those steps. */
+    private @Nullable Function<UnitEvents, Optional<ClassResults>> rest;
+    private @Nullable List<SuiteClass> subjects;
+    private Digest digest = new Digest(false, 0, List.of());
+
+    /** What the joint run needs of the results. Those are not kept, because they hold the records of all runs. */
+    private record Digest(boolean hasFailedInWorld, int worlds, List<String> passedTests) {
+    }
 
     /** The whole unit, and the IDs of the leaves that its engine finds in it without any filter. */
     private record Discovered(SuiteClass whole, Set<String> leaves) {
@@ -76,15 +88,39 @@ final class ClassRun {
         return roots().stream().flatMap(node -> TestTree.classOf(node).stream()).findFirst().orElse(engine);
     }
 
-    /** Runs the unit, and returns its results; empty if its engine has to run all of it without simulation. */
-    Optional<ClassResults> run(UnitEvents build) {
+    /** Runs its sweeps. If it {@code awaitsSearch}, {@link #run} adds the findings of the search of error handling. */
+    void start(boolean awaitsSearch) {
+        long start = System.nanoTime();
         try {
             whyNotSelectable().ifPresent(reason -> suites.fallBack(type().getName(), leaves.size(), reason));
-            results = whyNotSelectable().isPresent() ? Optional.empty() : sweep(selection(), build);
-            return results;
+            rest = whyNotSelectable().isPresent() ? _ -> Optional.empty() : sweep(selection(), awaitsSearch);
+        } catch (RuntimeException | Error e) {
+            rest = _ -> {
+                throw e;
+            };
         } finally {
             hasRun = true;
+            timeSoFar = Duration.ofNanos(System.nanoTime() - start);
+            var _ = Thread.interrupted(); // As in JUnit's engines, an interrupt ends only the current class.
         }
+    }
+
+    /** Returns the time that {@link #start} has taken. */
+    Duration timeSoFar() {
+        return timeSoFar;
+    }
+
+    /** Runs what is left of the unit, and returns its results; empty if its engine has to run all of it without simulation. */
+    Optional<ClassResults> run(UnitEvents build) {
+        if (!hasRun) {
+            start(false);
+        }
+        var finish = requireNonNull(rest);
+        rest = null;
+        var results = finish.apply(build);
+        results.ifPresent(own -> digest =
+                new Digest(own.hasFailedInWorld(), own.worlds(), leaves.stream().filter(own::hasPassed).toList()));
+        return results;
     }
 
     /** Returns why the engine would not find the tests in a world. Such a world would skip them all, and the build would pass. */
@@ -110,11 +146,14 @@ final class ClassRun {
 
     /** Returns the subjects with which {@link #run} starts; none if listing them fails, which that method then reports. */
     List<SuiteClass> subjects() {
-        try {
-            return whyNotSelectable().isPresent() ? List.of() : subjects(selection());
-        } catch (RuntimeException | Error e) {
-            return List.of();
+        if (subjects == null) {
+            try {
+                subjects = whyNotSelectable().isPresent() ? List.of() : subjects(selection());
+            } catch (RuntimeException | Error e) {
+                subjects = List.of();
+            }
         }
+        return subjects;
     }
 
     private List<SuiteClass> subjects(SuiteClass selection) {
@@ -123,15 +162,21 @@ final class ClassRun {
     }
 
     /** If a test has ended the worlds of all seeds, the tests after it run without it. */
-    private Optional<ClassResults> sweep(SuiteClass selection, UnitEvents build) {
-        var failed = new FailedWorlds(suites, leaves);
+    private Function<UnitEvents, Optional<ClassResults>> sweep(SuiteClass selection, boolean awaitsSearch) {
         var all = discovered().leaves;
         var worlds = subjects(selection);
         // A runner of JUnit 4 can report tests that it has not announced, so only those that are known to be unselected are left out.
-        var judged = suites.judge(
-                id -> selection.includes(id) || all.stream().noneMatch(test -> TestIndex.areRelated(id, test)),
-                session -> simulate(session, selection, worlds));
-        failed.record(judged);
+        var session = suites
+                .open(id -> selection.includes(id) || all.stream().noneMatch(test -> TestIndex.areRelated(id, test)));
+        if (awaitsSearch) {
+            session.awaitSearch();
+        }
+        simulate(session, selection, worlds);
+        return build -> results(suites.finish(session), selection, build);
+    }
+
+    private Optional<ClassResults> results(TestResult judged, SuiteClass selection, UnitEvents build) {
+        new FailedWorlds(suites, leaves).record(judged);
         var own = new ClassResults(top, judged);
         var refused = listRefused(judged, selection, own);
         if (!judged.hasFailed() && judged.refusals().stream().anyMatch(refusal -> refusal.part().isEmpty())
@@ -242,7 +287,7 @@ final class ClassRun {
     }
 
     boolean hasFailedInWorld() {
-        return results.filter(ClassResults::hasFailedInWorld).isPresent();
+        return digest.hasFailedInWorld;
     }
 
     /** Returns whether Jupiter still had a resource to close when the class had ended. */
@@ -252,11 +297,11 @@ final class ClassRun {
 
     /** Returns the number of worlds among which one seed has divided the tests. */
     int worlds() {
-        return results.map(ClassResults::worlds).orElse(0);
+        return digest.worlds;
     }
 
     /** Returns the IDs of the leaves that have passed in a simulation, and have no known failure. */
     List<String> passedTests() {
-        return results.map(own -> leaves.stream().filter(own::hasPassed).toList()).orElse(List.of());
+        return digest.passedTests;
     }
 }

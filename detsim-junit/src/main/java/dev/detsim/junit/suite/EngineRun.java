@@ -1,5 +1,7 @@
 package dev.detsim.junit.suite;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.host.SessionListeners;
 import java.time.Duration;
@@ -9,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
@@ -82,8 +85,13 @@ final class EngineRun {
         if (!units.isEmpty()) {
             events.executionStarted(root);
             suites.cancelWhen(isCanceled);
-            suites.prepare();
-            units.forEach(unit -> simulate(unit, events));
+            var agenda = suites.agenda();
+            var byWaiting = agenda.inOrder(units).stream().collect(Collectors.partitioningBy(agenda::awaitsSearch));
+            requireNonNull(byWaiting.get(false)).forEach(unit -> simulate(unit, events));
+            for (var unit : requireNonNull(byWaiting.get(true))) {
+                agenda.search();
+                simulate(unit, events);
+            }
             runJointly(events);
         }
         return List.copyOf(plain);
@@ -91,11 +99,11 @@ final class EngineRun {
 
     private void simulate(ClassRun unit, UnitEvents events) {
         var top = unit.top();
-        if (suites.isCanceled()) {
+        if (suites.isCanceled() && !unit.hasRun()) {
             unit.roots().forEach(node -> events.executionSkipped(node, "the run was canceled"));
             return;
         }
-        events.credit(top, suites.timeAhead(unit));
+        events.credit(top, suites.agenda().timeAhead(unit).plus(unit.timeSoFar()));
         if (!SkipHints.mayBeSkipped(top)) {
             events.executionStarted(top);
         }

@@ -60,7 +60,9 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
                 : new TestRecorder(TestSink.of(Worlds.tests()), suite.last());
         try {
             run(Worlds.settings().get(PlanSettings.Option.AFTER).map(names -> List.of(names.split(",")))
-                    .orElse(suite.before()), recorder, WorldLauncher.parameters(suite.parameters(), sim.seed()));
+                    .orElse(suite.before()), recorder,
+                    suite.order().isJudged() ? recorder : new TestRecorder(TestSink.withoutResults(), Optional.empty()),
+                    WorldLauncher.parameters(suite.parameters(), sim.seed()));
         } catch (RuntimeException | AssertionError e) {
             if (!suite.unit().isJoint()) {
                 throw e;
@@ -93,17 +95,20 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         var results = new LinkedHashMap<String, Result>();
         var recorder = new TestRecorder((id, failure, about) -> results.put(id, Result.ofPlainRun(failure, about)),
                 Optional.empty());
-        run(suite.before(), recorder, Map.of());
+        run(suite.before(), recorder, new TestExecutionListener() {
+        }, Map.of());
         recorder.engineFailure().ifPresent(failure -> results.put(TestRecord.WHOLE, Result.ofEngine(failure)));
         return results;
     }
 
-    /** Runs the tests after some others, with these parameters besides their own. The results of other classes are dropped. */
-    private void run(List<String> before, TestExecutionListener listener, Map<String, String> more) {
-        QuarkusTests.launch(suite.classNames(), () -> launch(before, listener, more));
+    /** Runs the tests after some others, with these parameters besides their own. The events of other classes go to {@code others}. */
+    private void run(List<String> before, TestExecutionListener listener, TestExecutionListener others,
+            Map<String, String> more) {
+        QuarkusTests.launch(suite.classNames(), () -> launch(before, listener, others, more));
     }
 
-    private void launch(List<String> before, TestExecutionListener listener, Map<String, String> more) {
+    private void launch(List<String> before, TestExecutionListener listener, TestExecutionListener others,
+            Map<String, String> more) {
         if (before.isEmpty()) {
             var engine = suite.unit().newEngine();
             (suite.unit().isJoint() ? WorldLauncher.withOwnListeners(engine) : WorldLauncher.withSession(engine))
@@ -114,8 +119,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
                 : suite.tests().stream().map(id -> TestSequence.nameOf(suite.type(), id, suite.parameters()));
         new TestSequence(Stream.concat(before.stream(), own).distinct().toList(), loader(),
                 suite.parameters())
-                .run(isLast -> isLast ? listener : new TestExecutionListener() {
-                }, more);
+                .run(isLast -> isLast ? listener : others, more);
     }
 
     private ClassLoader loader() {

@@ -6,6 +6,7 @@ import dev.detsim.junit.plain.PlainLauncher;
 import dev.detsim.runner.search.OrderSearch;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.sweep.PlainLaunch;
+import dev.detsim.runner.sweep.SharingSubject;
 import dev.detsim.runner.sweep.Subject;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,13 +31,37 @@ import org.junit.platform.engine.UniqueId;
  * @param order      the tests that run before these
  */
 record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, String> parameters,
-        boolean strict, Optional<String> last, Order order) implements Subject {
+        boolean strict, Optional<String> last, Order order) implements SharingSubject {
     /**
      * The tests that run first, as the names of a {@link TestSequence}.
      *
      * @param dependence what the search for order-dependent tests has found out about them
+     * @param isJudged   whether they get results too
      */
-    record Order(List<String> before, Optional<String> dependence) {
+    record Order(List<String> before, Optional<String> dependence, boolean isJudged) {
+        Order(List<String> before, Optional<String> dependence) {
+            this(before, dependence, false);
+        }
+    }
+
+    @Override
+    public Subject after(List<SharingSubject> earlier) {
+        return ordered(new Order(namesOf(earlier), Optional.empty(), false));
+    }
+
+    @Override
+    public Subject with(List<SharingSubject> earlier) {
+        return ordered(new Order(namesOf(earlier), Optional.empty(), true));
+    }
+
+    private static List<String> namesOf(List<SharingSubject> classes) {
+        return classes.stream().map(subject -> subject.type().getName()).toList();
+    }
+
+    @Override
+    public boolean owns(String test) {
+        return !test.isEmpty() && UniqueId.parse(test).getSegments().stream().skip(1).limit(1)
+                .anyMatch(top -> top.getValue().equals(type.getName()));
     }
 
     SuiteClass selecting(List<String> others) {
@@ -89,12 +114,12 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
 
     @Override
     public Optional<Subject> overlapping(String name) {
-        return Subject.super.overlapping(name).or(() -> names().otherSelection(name));
+        return SharingSubject.super.overlapping(name).or(() -> names().otherSelection(name));
     }
 
     @Override
     public int parts() {
-        return Math.max(1, unit.joined());
+        return Math.max(1 + (int) before().stream().map(OrderSearch::classOf).distinct().count(), unit.joined());
     }
 
     /** Returns empty if one of the IDs is that of a class, or if no method would be left. A suite is separated by whole classes. */

@@ -12,11 +12,11 @@ import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.plan.Planner;
+import dev.detsim.runner.search.TestRuns;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.session.TestSession;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.summary.RowsFile;
 import dev.detsim.runner.sweep.Seeds;
-import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestResult;
@@ -31,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,8 +59,7 @@ public final class Suites implements SuiteEntry.Found {
     private final Set<String> tags = new HashSet<>();
     private final List<TestDescriptor> simulations = new ArrayList<>();
     private boolean hasTests;
-    private boolean isPrepared;
-    private boolean hasSearched;
+    private @Nullable Agenda agenda;
     private volatile BooleanSupplier cancellation = () -> false;
     private @Nullable Means means;
     /** The daemon that simulates in place of this JVM, which then has no {@link #means}. */
@@ -172,10 +170,13 @@ public final class Suites implements SuiteEntry.Found {
         addUnsimulated(name, tests, reason);
     }
 
-    /** Runs the subjects of a class, and returns its result. Only seeds run in parallel, so classes wait for each other. */
-    synchronized TestResult judge(Predicate<String> isSelected, Consumer<TestSession> subjects) {
-        var session = means().runner.open(isSelected, this::isCanceled);
-        subjects.accept(session);
+    /** Starts the session of a class. */
+    synchronized TestSession open(Predicate<String> isSelected) {
+        return means().runner.open(isSelected, this::isCanceled);
+    }
+
+    /** Ends that session, and returns its result. */
+    synchronized TestResult finish(TestSession session) {
         var result = session.finish();
         means().hunt.ifPresent(hunt -> hunt.add(result));
         return result;
@@ -190,38 +191,23 @@ public final class Suites implements SuiteEntry.Found {
         return cancellation.getAsBoolean();
     }
 
-    /**
-     * The first call runs the search of error handling, and under a time budget the first seeds of each unit of all engines. A flaky-test
-     * search divides its own time.
-     */
-    synchronized void prepare() {
-        if (!hasSearched) {
-            hasSearched = true;
-            means().runner.searchErrorHandling(
-                    () -> units().<Subject>flatMap(unit -> unit.subjects().stream()).toList(),
-                    DEFAULTS, this::isCanceled);
+    /** Returns the order of the work. The first call surveys the units of all engines. */
+    synchronized Agenda agenda() {
+        if (agenda == null) {
+            agenda = new Agenda(means().runner, units().toList(), !Boolean.getBoolean(TestRuns.ISOLATED),
+                    this::isCanceled);
         }
-        if (!isPrepared && means().runner.hasBudget() && means().hunt.isEmpty()) {
-            isPrepared = true;
-            units().flatMap(unit -> unit.subjects().stream()).takeWhile(_ -> !isCanceled())
-                    .forEach(suite -> means().runner.prepare(suite, DEFAULTS));
-        }
-    }
-
-    /** Returns the time for which the seeds of a unit have run before its turn. */
-    synchronized Duration timeAhead(ClassRun unit) {
-        return !isPrepared ? Duration.ZERO
-                : unit.subjects().stream().map(means().runner::timeAhead).reduce(Duration.ZERO, Duration::plus);
+        return agenda;
     }
 
     /** Runs a class, or some of its tests, as one of the given number of subjects that are left. */
-    void run(TestSession session, SuiteClass suite, long subjects) {
+    synchronized void run(TestSession session, SuiteClass suite, long subjects) {
         means().hunt.ifPresentOrElse(hunt -> hunt.run(session, suite, subjects),
                 () -> session.run(suite, DEFAULTS, subjects, _ -> false));
     }
 
     /** Does the same for those tests of a class that no world has reached. */
-    void runRest(TestSession session, SuiteClass suite, long subjects) {
+    synchronized void runRest(TestSession session, SuiteClass suite, long subjects) {
         means().hunt.ifPresentOrElse(hunt -> hunt.run(session, suite, subjects),
                 () -> session.runRest(suite, DEFAULTS, subjects));
     }
@@ -233,7 +219,7 @@ public final class Suites implements SuiteEntry.Found {
 
     /** Returns whether classes may share a world. Shards leave that run to their merge step. */
     boolean allowsJointRun() {
-        return expectsResults() && !Boolean.getBoolean("dev.detsim.isolated");
+        return expectsResults() && !Boolean.getBoolean(TestRuns.ISOLATED);
     }
 
     /** Runs several classes in one world with one seed, and returns the failure. */
@@ -324,7 +310,8 @@ public final class Suites implements SuiteEntry.Found {
                 missing().forEach(runner::print);
             }
         } else {
-            SummaryRow.saveForBuild(List.of(), System.getProperties()); // No file would mean that detsim is missing.
+            // No file would mean that detsim is missing.
+            RowsFile.create(System.getProperties()).ifPresent(file -> file.finish(List.of()));
         }
     }
 

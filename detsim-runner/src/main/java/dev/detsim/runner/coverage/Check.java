@@ -22,8 +22,6 @@ public enum Check {
     CORPUS(BASIC, RUNS_SAVED_PLANS),
     /** The seeds and plans that failed before a fix. */
     EARLIER_FAILURES(BASIC, COUNTS_SEEDS),
-    /** The search of error handling. */
-    ERROR_HANDLING(SPANS_CLASSES),
     /** The exhaustive search of faults and disk states. */
     FAULTS(MEETS_CONDITIONS),
     /** The search by call site. */
@@ -39,7 +37,9 @@ public enum Check {
     /** The data race detector, and the seeds that show whether a race is harmful. */
     RACES(REPEATS_SEEDS, DETECTS_RACES),
     /** Plain tests in other orders. */
-    TEST_ORDER(SPANS_CLASSES, COUNTS_SEEDS, ONLY_SEEDS);
+    TEST_ORDER(SPANS_CLASSES, COUNTS_SEEDS, ONLY_SEEDS),
+    /** The search of error handling. */
+    ERROR_HANDLING(SPANS_CLASSES);
 
     /** A property of a search. */
     public enum Trait {

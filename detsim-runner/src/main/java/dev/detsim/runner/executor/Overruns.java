@@ -22,7 +22,7 @@ import org.opentest4j.TestAbortedException;
  * The rules for a run that outlasts its share of a budget: when it is cut off, and what remains of its result.
  *
  * <p>A seed, a case, a schedule or a variant of a saved plan is cut off 10 s after the time of its check has run out, also in a forked JVM. It first gets three
- * times as long as the test's first seeds took. An experiment is cut off at once. The first seed of each worker, the runs that a check makes even without
+ * times as long as the test's first seeds took. An experiment is cut off at once. The first seeds, the runs that a check makes even without
  * time, those of the determinism check and of the race detector, the control run of a baseline, and the start of a JVM always finish.
  */
 public final class Overruns {

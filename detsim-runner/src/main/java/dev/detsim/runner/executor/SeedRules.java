@@ -21,6 +21,11 @@ public record SeedRules(Predicate<Tally> isEnough, Predicate<Tally> needsMore, C
         return new SeedRules(isEnough, _ -> false, _ -> {});
     }
 
+    /** Returns a copy with another reason to end early. */
+    public SeedRules endingIf(Predicate<Tally> enough) {
+        return new SeedRules(isEnough.or(enough), needsMore, observer);
+    }
+
     /** Returns a copy with another reason to keep running. */
     public SeedRules needing(Predicate<Tally> more) {
         return new SeedRules(isEnough, needsMore.or(more), observer);

@@ -109,7 +109,7 @@ public enum Knob {
     FAILURES("detsim.failures", Form.LIMIT, "1", false,
             "Number of failing seeds after which a sweep stops; each distinct failure gets one report"),
     /** How often a progress line. */
-    PROGRESS("detsim.progress", Form.PERIOD, "10s", false,
+    PROGRESS("detsim.progress", Form.PERIOD, "8s", false,
             "Real time between progress lines"),
     /** Whether a sweep prints its counters. */
     COUNTERS("detsim.counters", Form.FLAG, "false", false,

@@ -20,7 +20,7 @@ record SettingsParser(Knobs given) {
     private static final Duration WATCHDOG = Duration.ofSeconds(10);
     private static final Duration EXPLAIN = Duration.ofMinutes(5);
     private static final Duration SHORTEST_EXPLAIN = Duration.ofSeconds(30);
-    private static final Duration PROGRESS = Duration.ofSeconds(10);
+    private static final Duration PROGRESS = Duration.ofSeconds(8);
 
     Settings parse() {
         return new Settings(mode(), overrides(), execution(), output(), files(), plainTests(), given);

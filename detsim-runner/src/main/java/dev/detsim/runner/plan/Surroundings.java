@@ -91,6 +91,16 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
         return new Surroundings(runner, others, clocks, console, environment, system, start, replays);
     }
 
+    /** Returns a copy that prints elsewhere. */
+    public Surroundings with(Console other) {
+        return new Surroundings(runner, jvms, clocks, other, environment, system, start, replays);
+    }
+
+    /** Returns whether it runs real worlds, which take real time. */
+    public boolean isReal() {
+        return runner == REAL;
+    }
+
     /** Returns the options among the system properties, the environment, and a test framework's parameters. */
     public Knobs options(Function<String, Optional<String>> parameters, Set<String> parameterNames) {
         var names = new LinkedHashSet<>(parameterNames);

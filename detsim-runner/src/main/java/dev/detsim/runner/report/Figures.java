@@ -17,7 +17,12 @@ public final class Figures {
 
     /** {@code 1 seed}, {@code 1,000 seeds}. */
     public static String count(long number, String noun) {
-        return count(number) + " " + noun + (number == 1 ? "" : "s");
+        return count(number, noun, noun + "s");
+    }
+
+    /** Does the same for a noun with another plural. */
+    public static String count(long number, String singular, String plural) {
+        return count(number) + " " + (number == 1 ? singular : plural);
     }
 
     /** {@code 1.500 s}. */

@@ -42,11 +42,28 @@ public final class ReproduceCommand {
         return switch (tool.kind()) {
             case MAVEN, MAVEN_MODULES, FAILSAFE, FAILSAFE_MODULES -> append(called,
                     Stream.concat(selection(tool.kind(), called, test), options(settings, properties)));
-            case GRADLE -> append(gradle(called, test, settings), properties.printable());
+            case GRADLE -> append(gradle(called, test.selected(), settings), properties.printable());
             case OTHER -> "run %s with the VM option%s %s".formatted(
                     test.qualified(), settings.size() == 1 ? "" : "s",
                     options(settings, properties).collect(Collectors.joining(" ")));
         };
+    }
+
+    /** Returns the command that repeats a build of Maven or Gradle with one option changed. */
+    public static String ofBuild(LaunchTool tool, Settings options, Setting changed) {
+        var command = options.output().command().orElse(tool.program() + " " + tool.task());
+        var called = PROGRAM.matcher(command).replaceFirst(Matcher.quoteReplacement(tool.program()));
+        boolean selectsAll = called.matches(".*(detsim-maven-plugin|detsimTest).*");
+        var settings = Stream.concat(options.given().settings().stream()
+                .filter(given -> given.knob() != changed.knob() && given.knob() != Knob.COMMAND
+                        && !(selectsAll && given.knob() == Knob.ALL && given.text().equals("true"))),
+                Stream.of(changed)).toList();
+        if (tool.kind() == LaunchTool.Kind.GRADLE) {
+            return append(gradle(called, Map.of(), settings), properties(tool).printable());
+        }
+        var selection = Stream.of("test", "it.test")
+                .flatMap(name -> Stream.ofNullable(System.getProperty(name)).map(value -> "-D" + name + "=" + value));
+        return append(called, Stream.concat(selection, options(settings, properties(tool))));
     }
 
     /** Returns the lines that tell the user what to add to the command, each after a line break. */
@@ -92,9 +109,9 @@ public final class ReproduceCommand {
     }
 
     /** Gradle does not hand system properties on to the tests; the environment reaches them, and is no reason to run them anew. */
-    private static String gradle(String command, Subject test, List<Setting> settings) {
+    private static String gradle(String command, Map<String, List<String>> selected, List<Setting> settings) {
         var variables = settings.stream().map(setting -> Shell.word(setting.knob().variable() + "=" + setting.text()));
-        var tests = test.selected().entrySet().stream().flatMap(ReproduceCommand::patterns)
+        var tests = selected.entrySet().stream().flatMap(ReproduceCommand::patterns)
                 .map(pattern -> "--tests " + Shell.word(pattern));
         return Stream.of(Stream.of("env"), variables, Stream.of(command, "--rerun"), tests).flatMap(words -> words)
                 .collect(Collectors.joining(" "));

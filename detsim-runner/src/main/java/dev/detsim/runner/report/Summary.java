@@ -1,10 +1,14 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.run.SharedStatics;
+import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.sweep.FirstSeeds;
 import dev.detsim.runner.sweep.HeapUse;
 import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.SweepResult;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.stream.Collectors;
@@ -37,6 +41,43 @@ public final class Summary {
         }
         SweepWarnings.lines(result.tally()).forEach(text::add);
         return text.toString();
+    }
+
+    /** Returns the summary of a plain class: one line, followed by any failures and warnings. {@link #jvmWarnings} has those that concern all classes. */
+    public static String ofClass(Subject test, Seeds seeds, SweepResult result, FirstSeeds first, boolean isLast) {
+        var text = new StringJoiner("\n");
+        text.add("detsim: %s: %s".formatted(test.spoken(),
+                first.areAllAlike() && result.tally().seeds() < seeds.count() && result.passed()
+                        && result.earlyStop().equals(Optional.of(StopReason.COMPLETE))
+                                ? "complete after seed %d, which decided nothing in its run".formatted(seeds.at(0))
+                                : outcome(test, seeds, result, isLast)));
+        FailureGroup.table(test, result.all().failed()).forEach(text::add);
+        SweepWarnings.ofSweep(result.tally()).forEach(text::add);
+        return text.toString();
+    }
+
+    /** Returns the warnings about the classes that this JVM and its forks have loaded so far. */
+    public static Stream<String> jvmWarnings() {
+        return Stream.concat(GapNotice.lines().stream(), earlyClasses().stream());
+    }
+
+    /** Returns the warning about the classes that the agent could not isolate. */
+    public static Optional<String> earlyClasses() {
+        return Optional.of(SharedStatics.loadedTooEarly()).filter(early -> !early.isEmpty())
+                .map(early -> "detsim: " + early.size()
+                        + " classes were loaded before the agent started, so all seeds and nodes share their static fields: "
+                        + String.join(", ", early)
+                        + ". Start the JVM with -javaagent:<path of detsim-agent.jar>, before any other agent");
+    }
+
+    /** Returns the statistics of a plain class in one line. */
+    public static String statistics(SweepResult result, FirstSeeds first) {
+        return Figures.seconds(result.cost().wallNanos()) + ", " + pace(result).strip()
+                + first.survey().map(survey -> "; inputs from the seed: " + (survey.inputs().isEmpty() ? "none"
+                        : survey.inputs().stream().map(input -> input.name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                                .collect(Collectors.joining(", "))))
+                        .orElse("")
+                + (first.origin() == FirstSeeds.Origin.ALONE ? "" : "; shared a world with other classes");
     }
 
     private static String outcome(Subject test, Seeds seeds, SweepResult result, boolean isLast) {

@@ -18,6 +18,11 @@ final class SweepWarnings {
 
     /** Returns one line for each warning. They are printed whether or not the counter table is. */
     static Stream<String> lines(Tally tally) {
+        return Stream.concat(ofSweep(tally), GapNotice.lines().stream());
+    }
+
+    /** Returns the same without those about the whole JVM. */
+    static Stream<String> ofSweep(Tally tally) {
         var impossible = suffixes(tally, CounterNames.IMPOSSIBLE_FAULTS, _ -> true).stream()
                 .map("these faults can never be injected into "::concat);
         var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
@@ -26,7 +31,7 @@ final class SweepWarnings {
         var overflows = suffixes(tally, CounterNames.STACK_OVERFLOW, _ -> true).stream()
                 .map(OverflowNotice::fact);
         return Stream.of(Stream.concat(impossible, others).map(PREFIX::concat), ofRuns(tally),
-                overflows.map(PREFIX::concat), GapNotice.lines().stream()).flatMap(lines -> lines);
+                overflows.map(PREFIX::concat)).flatMap(lines -> lines);
     }
 
     /** Returns the warnings that the runs have given themselves, including those of a fault search. Even a single seed prints them. */

@@ -73,8 +73,10 @@ public final class DataRaceSearch implements Search {
         var sweep = seeds.swept().orElseThrow();
         var time = runs.context().time();
         boolean isHere = runs.trial().detectsRacesHere();
-        // A data race needs two threads.
-        if (!isRequested && (!time.variety().isConcurrent() || runs.isOver())) {
+        // A data race needs two threads of the program.
+        boolean isAlone = !time.variety().isConcurrent()
+                || (time.first().startsNoThread() && choice.takesOnlyFirst(sweep.trial().plan().seeds().count()));
+        if (!isRequested && (isAlone || runs.isOver())) {
             return runs.coverage();
         } else if (!isRequested && ((!isHere && !time.allowsNewJvm(time.limits().overrun().get()))
                 || runs.deadline().remaining().compareTo(time.first().warmTime()) < 0)) {

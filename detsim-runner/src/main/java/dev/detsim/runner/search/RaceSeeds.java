@@ -60,6 +60,11 @@ final class RaceSeeds {
         return examined < (planned < MANY_SEEDS ? 1 : 2);
     }
 
+    /** Returns whether a sweep of so many seeds gets no other seed than its first. */
+    boolean takesOnlyFirst(int planned) {
+        return !isRequested && planned < SWEPT_PER_SEED;
+    }
+
     /** Returns the next seed, or empty if the search is complete. */
     OptionalLong next(int planned) {
         int limit = isRequested ? MOST_IF_REQUESTED : Math.min(MOST, 1 + swept / SWEPT_PER_SEED);

@@ -1,7 +1,6 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.RunResult;
-import dev.detsim.core.run.SharedStatics;
 import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.coverage.Coverage;
 import dev.detsim.runner.coverage.StopReason;
@@ -12,6 +11,7 @@ import dev.detsim.runner.report.IneffectiveFaults;
 import dev.detsim.runner.report.NeverHeld;
 import dev.detsim.runner.report.Summary;
 import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.FirstSeeds;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Tally;
@@ -88,8 +88,10 @@ public final class SeedSearch implements Search {
         var time = runs.context().time();
         var initial = runs.deadline();
         try (var own = runs.of(trial)) {
-            var result = source.sweep(own,
-                    rules.needing(soFar -> time.endsSweep(runs.deadline(), soFar)
+            var result = source.sweep(own, rules
+                    .endingIf(soFar -> soFar.seeds() > 0 && time.first().areAllAlike()
+                            && !needsMoreSeeds(soFar, runs.record(), planned))
+                    .needing(soFar -> time.endsSweep(runs.deadline(), soFar)
                             && (allowsOvertime(initial) || allowsOvertime(runs.deadline()))
                             && needsMoreSeeds(soFar, runs.record(), planned)));
             if (result.passed()) {
@@ -97,8 +99,7 @@ public final class SeedSearch implements Search {
             }
             swept = Optional.of(new Swept(trial, result));
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
-                printSummary(trial, result,
-                        trial.searches().schedules().isEmpty() && !ConditionCheck.lacksSearch(runs.record()));
+                printSummary(trial, result, time.first(), trial.searches().schedules().isEmpty() && !ConditionCheck.lacksSearch(runs.record()));
             } else if (runs.record().refusal().isEmpty()) {
                 Summary.runWarnings(result).forEach(trial::print);
             }
@@ -109,8 +110,10 @@ public final class SeedSearch implements Search {
     private static Coverage coverage(Runs runs, Trial trial, SweepResult result) {
         var time = runs.context().time();
         if (time.isBudgeted() && result.earlyStop().equals(Optional.of(StopReason.OUT_OF_TIME))) {
-            String reason = "its share of detsim.budget is used up; " + time.variety().level();
-            trial.say("ran no more seeds, because " + reason);
+            String reason = "its share of detsim.budget is used up" + time.variety().remark();
+            if (!trial.subject().isOrdinary()) {
+                trial.say("ran no more seeds, because " + reason);
+            }
             var coverage = runs.coverage();
             return coverage.status() == StopReason.CUT_OFF ? coverage : runs.coverage(coverage.status(), reason);
         }
@@ -129,18 +132,16 @@ public final class SeedSearch implements Search {
         return deadline.remaining().plus(OVERTIME).isPositive();
     }
 
-    private static void printSummary(Trial trial, SweepResult sweep, boolean isLast) {
-        trial.print(
-                Summary.of(trial.subject(), trial.plan().seeds(), sweep, trial.settings().output().counters(), isLast));
+    private static void printSummary(Trial trial, SweepResult sweep, FirstSeeds first, boolean isLast) {
+        boolean showsCounters = trial.settings().output().counters();
+        trial.print(trial.subject().isOrdinary() && !showsCounters
+                ? Summary.ofClass(trial.subject(), trial.plan().seeds(), sweep, first, isLast)
+                : Summary.of(trial.subject(), trial.plan().seeds(), sweep, showsCounters, isLast));
         if (sweep.passed() && trial.searches().faults() == 0 && !trial.searches().callSites()) {
             IneffectiveFaults.tooLate(sweep.tally()).ifPresent(trial::warn);
         }
-        var early = SharedStatics.loadedTooEarly();
-        if (!early.isEmpty()) {
-            trial.print("detsim: " + early.size()
-                    + " classes were loaded before the agent started, so all seeds and nodes share their static fields: "
-                    + String.join(", ", early)
-                    + ". Start the JVM with -javaagent:<path of detsim-agent.jar>, before any other agent");
+        if (!trial.subject().isOrdinary()) {
+            Summary.earlyClasses().ifPresent(trial::print);
         }
     }
 

@@ -30,6 +30,7 @@ import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.verdict.Evidence;
 import dev.detsim.runner.verdict.TestRecord;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
@@ -53,19 +54,21 @@ final class FindingReports {
     /** The suffixes that keep the files of several reported plans with the same seed apart. */
     private final IdentityHashMap<Occurrence, String> suffixes = new IdentityHashMap<>();
 
+    private final Set<Occurrence> considered = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<String, Set<FailureKey>> seen = new HashMap<>();
+    private int further;
+
     FindingReports(Setup setup, RunContext context, Resources resources) {
         this.setup = setup;
         this.context = context;
         this.resources = resources;
     }
 
-    /** Reports the first failure of each test, and the first seed of each further failure. */
+    /** Reports the first failure of each test, and the first seed of each further failure. A later call takes only the runs that are new. */
     void write() {
         var realTime = context.time().limits().overrun().get();
         var findings = context.record().findings().failingRuns();
-        var seen = new HashMap<String, Set<FailureKey>>();
-        int further = 0;
-        for (var finding : findings) {
+        for (var finding : findings.stream().filter(considered::add).toList()) {
             var first = finding.failures().keySet().stream().filter(test -> !seen.containsKey(test)).toList();
             var distinct = finding.failures().keySet().stream()
                     .filter(test -> seen.computeIfAbsent(test, _ -> new HashSet<>()).add(keyOf(finding, test)))

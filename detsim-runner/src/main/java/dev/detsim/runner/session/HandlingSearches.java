@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.run.Worlds;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Recording;
@@ -45,8 +46,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * The searches of error handling in one test run. One search spans all plain tests, and runs before their sessions. Any other subject gets a
- * search of its own. A later subject reports a bug again only if it shows it to be worse.
+ * The searches of error handling in one test run. One search spans all plain tests. It runs after the seeds of the classes in which a survey has
+ * listed calls, and before their verdicts. Any other subject gets a search of its own.
+ * A later subject reports a bug again only if it shows it to be worse.
  */
 final class HandlingSearches {
     private final SubjectRunner runner;
@@ -59,17 +61,32 @@ final class HandlingSearches {
     /** The error that has ended the search of the plain tests. Each class fails with it. */
     private Optional<RuntimeException> error = Optional.empty();
 
+    private boolean isPending;
+
     HandlingSearches(SubjectRunner runner) {
         this.runner = runner;
     }
 
+    /** Notes that the search of the plain tests will follow some of their sessions. */
+    void postpone() {
+        isPending = true;
+    }
+
+    /** Returns whether that search has yet to run. */
+    boolean isPending() {
+        return isPending;
+    }
+
     /** Searches with the plain tests of a build. */
     void searchAll(List<Subject> subjects, Defaults defaults, Deadline deadline, BooleanSupplier isCanceled) {
-        try (var _ = Interrupts.suspend()) {
+        try (var _ = Interrupts.suspend(); var _ = runner.status(() -> "error handling: the search is running")) {
             var setup = runner.setUp(subjects.getFirst(), defaults);
-            runner.resources().results().started(subjects.getFirst()); // A JVM that dies from now on leaves an unfinished report.
-            runner.print(
-                    "detsim: error handling: running each test once, to list the file and socket calls of the main code");
+            Worlds.stopTracingAccesses();
+            if (!runner.survey().hasRun()) {
+                runner.resources().results().started(subjects.getFirst()); // A JVM that dies from now on leaves an unfinished report.
+                runner.print(
+                        "detsim: error handling: running each test once, to list the file and socket calls of the main code");
+            }
             var context = new RunContext(new TestRecord(subjects.getFirst(), false), setup.triage(),
                     runner.resources().jvms(),
                     new LiveLog(setup, List.of(), () -> {}), isCanceled, new HashSet<>(),
@@ -78,6 +95,8 @@ final class HandlingSearches {
             subjects.forEach(subject -> ofClasses.put(subject.type(), coverage));
         } catch (RuntimeException e) {
             error = Optional.of(e);
+        } finally {
+            isPending = false;
         }
     }
 
@@ -87,6 +106,8 @@ final class HandlingSearches {
         return new HandlingReplay(runs -> {
             if (error.isPresent()) {
                 throw error.get();
+            } else if (isPending) { // The class has no call that could get an error.
+                return new HandlingReplay.Share(runs.coverage(), List.of());
             }
             Coverage coverage = Optional.ofNullable(ofClasses.get(subject.type())).filter(_ -> subject.isOrdinary())
                     .orElseGet(() -> search(List.of(subject), setup, runs.context(), runs::deadline));
@@ -106,7 +127,7 @@ final class HandlingSearches {
         var workers = new SweepPlan(plan.seeds(), plan.each(), plan.dates(),
                 trial.settings().execution().forks().orElse(plan.parallel()), plan.failures());
         var loop = new SearchLoop(Check.ERROR_HANDLING,
-                runs -> new HandlingSearch(runs, subjects, setup::trialOf, new Reporter(subjects, setup)),
+                runs -> new HandlingSearch(runs, subjects, setup::trialOf, new Reporter(subjects, setup), runner.survey()::listingOf),
                 setup.searchFiles(subjects));
         try (var runs = new Runs(context, trial.with(workers), loop.check(), deadline)) {
             return loop.run(runs);
@@ -135,6 +156,7 @@ final class HandlingSearches {
         public void found(Subject test, HandlingResults.Found finding) {
             var bug = finding.bug().details();
             if (!setup.triage().excuses(bug) && reported.isNews(finding.bug(), Finding.Level.FAILURE)) {
+                runner.summary().addFoundSoFar(finding.bug(), test);
                 runner.print(Plain
                         .text("detsim: error handling: %s: %s\nreproduce: %s".formatted(Location.brief(bug.place()),
                                 bug.oracle().headline(), commandFor(test, finding.plan()))));

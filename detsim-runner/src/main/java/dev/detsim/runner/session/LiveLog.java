@@ -22,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** Prints and saves the findings of a subject as they occur. It saves first, so that a user who interrupts at the sight of one finds it in the files. */
 final class LiveLog implements FindingLog {
@@ -79,12 +80,14 @@ final class LiveLog implements FindingLog {
     }
 
     /** Prints the failure of a seed that has run before its subject's turn. That turn records it. */
-    synchronized void announceEarly(RunResult run) {
+    synchronized void announceEarly(RunResult run, Consumer<Occurrence> beforePrinting) {
         var options = trial.plan().options(run.seed());
         var outcome = setup.triage().classify(trial.subject(), options, run, Controls.NONE, Triggers.NONE);
         if (outcome.hasFailed()) {
-            announce(new Occurrence(Check.SEEDS, trial.subject(), 0, new Occurrence.Seed(options.plan()), outcome.run(),
-                    outcome.failures()));
+            var finding = new Occurrence(Check.SEEDS, trial.subject(), 0, new Occurrence.Seed(options.plan()),
+                    outcome.run(), outcome.failures());
+            beforePrinting.accept(finding);
+            announce(finding);
         }
     }
 

@@ -1,12 +1,17 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.Printing;
+import dev.detsim.core.plan.SurveyRequest;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.HandlingSurvey;
+import dev.detsim.core.trace.SiteCoverage;
 import dev.detsim.runner.compare.Outlines;
 import dev.detsim.runner.coverage.StopReason;
 import dev.detsim.runner.executor.Overruns;
 import dev.detsim.runner.executor.RunTarget;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.launch.Interrupts;
 import dev.detsim.runner.option.Settings;
@@ -28,22 +33,46 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A subject that waits for its share of a time budget. It runs its first seeds, but leaves judging them to its session. */
+/** A subject that waits for its turn. It runs its first seeds, but leaves judging them to its session. */
 final class PendingSweep implements TimeBudget.Claim {
-    /** Maximum number of events that the outline of a waiting result keeps. */
-    private static final int KEPT_EVENTS = 1 << 14;
+    /** Maximum number of events that the outline of a waiting result keeps, if the determinism check will compare it. */
+    private static final int COMPARED_EVENTS = 1 << 14;
+    /** The same for a plain class without that check. A suite can have thousands. */
+    private static final int KEPT_EVENTS = 1 << 8;
 
     private final Supplier<Setup> setUp;
     private final SeedProcesses jvms;
-    private final Variety variety = new Variety();
+    private final Optional<SurveyRequest> survey;
+    private final Optional<Consumer<Occurrence>> onFailure;
+    private Variety variety = new Variety();
     private @Nullable Trial trial;
     private Consumer<RunResult> announcer = _ -> {};
     private FirstSeeds first = FirstSeeds.NONE;
+    private HandlingSurvey calls = HandlingSurvey.NONE;
     private boolean hasEnded;
 
-    PendingSweep(Supplier<Setup> setUp, SeedProcesses jvms) {
+    /**
+     * Creates a sweep that has not started.
+     *
+     * @param survey  makes its first batch a single seed, which surveys the subject
+     * @param onFailure gets each failure before it is printed; empty if failures and their output are not shown, because other runs will repeat them
+     */
+    PendingSweep(Supplier<Setup> setUp, SeedProcesses jvms, Optional<SurveyRequest> survey, 
+            Optional<Consumer<Occurrence>> onFailure) {
         this.setUp = setUp;
         this.jvms = jvms;
+        this.survey = survey;
+        this.onFailure = onFailure;
+    }
+
+    /** Returns the sweep of a class that has had these seeds in this sweep's worlds. */
+    PendingSweep part(FirstSeeds seeds) {
+        var part = new PendingSweep(setUp, jvms, survey, Optional.empty());
+        part.variety = variety;
+        part.trial = trial;
+        part.first = seeds;
+        part.hasEnded = true;
+        return part;
     }
 
     @Override
@@ -52,11 +81,12 @@ final class PendingSweep implements TimeBudget.Claim {
             if (trial == null) {
                 var setup = setUp.get();
                 trial = setup.trial();
-                announcer = new LiveLog(setup, List.of(), () -> {})::announceEarly;
+                var log = new LiveLog(setup, List.of(), () -> {});
+                announcer = run -> onFailure.ifPresent(action -> log.announceEarly(run, action));
             }
-            int count = Math.min(trial.plan().parallel(), trial.plan().seeds().count() - first.runs().size());
-            if (count > 0 && !hasEnded) {
-                run(trial, trial.plan().seeds().part(first.runs().size(), count), deadline);
+            int width = survey.isPresent() && first.runs().isEmpty() ? 1 : trial.plan().parallel();
+            if (seedsLeft() > 0) {
+                run(trial, trial.plan().seeds().part(first.runs().size(), Math.min(width, seedsLeft())), deadline);
             }
             interrupts.check();
         } catch (RuntimeException | Error e) {
@@ -65,18 +95,27 @@ final class PendingSweep implements TimeBudget.Claim {
         }
     }
 
+    /** Returns the number of seeds that it still needs. */
+    int seedsLeft() {
+        return trial == null || hasEnded || first.areAllAlike() ? 0
+                : trial.plan().seeds().count() - first.runs().size();
+    }
+
     private void run(Trial own, Seeds seeds, Deadline deadline) {
         var runs = new ArrayList<RunResult>();
-        var progress =
-                new Progress(own.subject().spoken(), own.plan().seeds().count(), own.settings().output().progress(),
-                        own.around().clocks()::nanos, own.around().console().err());
+        boolean isFirst = first.runs().isEmpty();
+        var progress = new Progress(own.subject().spoken(), own.plan().seeds().count(),
+                isFirst ? own.settings().output().progress() : Duration.ZERO, own.around().clocks()::nanos,
+                own.around().console().err());
         progress.watch(own.plan());
         Worlds.prefixOutput(own.settings().output().nodes() == Settings.NodeOutput.PREFIXED);
         try (var target = new RunTarget(own, jvms, seeds.count())) {
             var sweep = new Sweep(own.plan().with(seeds, Integer.MAX_VALUE), target.clocks(), progress);
-            var visible = target.visible();
+            SeedRunner shown = onFailure.isEmpty() && own.settings().output().nodes() == Settings.NodeOutput.OF_FAILURES
+                    ? (options, _) -> target.run(options.shown(Printing.NOTHING)) : target.visible();
             var usual = first.coldTime();
-            SeedRunner limited = (options, body) -> visible.run(Overruns.limited(options, deadline, usual), body);
+            SeedRunner limited = (options, body) -> shown.run(Overruns.limited(
+                    survey.filter(_ -> isFirst).map(options::surveying).orElse(options), deadline, usual), body);
             var result = sweep.run(limited, own.body(), new Sweep.Control() {
                 @Override
                 public Optional<StopReason> stop(Tally soFar) {
@@ -87,7 +126,8 @@ final class PendingSweep implements TimeBudget.Claim {
                 public RunResult admit(RunResult run) {
                     variety.add(run);
                     announcer.accept(run);
-                    runs.add(Outlines.thinned(run, KEPT_EVENTS));
+                    calls = isFirst ? run.recording().evidence().handling() : calls;
+                    runs.add(kept(own, run));
                     return Overruns.withoutVerdict(run);
                 }
             });
@@ -95,6 +135,24 @@ final class PendingSweep implements TimeBudget.Claim {
             // The other tests of a plain class still need their seeds.
             hasEnded = result.failures().stream().anyMatch(run -> run.tests().isEmpty() || Sweep.isHarmful(run));
         }
+    }
+
+    /** Returns what is kept of a run. Passing runs of a plain class mostly have equal verdicts, and then share them. */
+    private RunResult kept(Trial own, RunResult run) {
+        if (survey.isEmpty() || !run.passed() || own.settings().execution().check() > 0
+                || own.settings().output().counters()) {
+            return Outlines.thinned(run, COMPARED_EVENTS);
+        }
+        var recording = run.recording().thinned(KEPT_EVENTS).with(run.recording().evidence().onlySurvey())
+                .covering(new SiteCoverage(List.of(), List.of(), run.recording().sites().strategy()));
+        var tests = first.runs().stream().limit(1).map(RunResult::tests).filter(run.tests()::equals).findAny();
+        return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), recording,
+                run.counters(), run.leftovers(), run.races(), tests.orElse(run.tests()), run.missingServers());
+    }
+
+    /** Returns the I/O calls that its survey has listed. */
+    HandlingSurvey calls() {
+        return calls;
     }
 
     @Override
@@ -119,16 +177,17 @@ final class PendingSweep implements TimeBudget.Claim {
         } else if (hasSearches() || trial.settings().execution().check() > 0) {
             return Double.POSITIVE_INFINITY;
         }
-        int batches = hasEnded ? 0
-                : Math.ceilDiv(trial.plan().seeds().count() - first.runs().size(), trial.plan().parallel());
-        return batches * (double) first.warmTime().toNanos() + (double) timeAfterSeeds(trial).toNanos();
+        return Math.ceilDiv(seedsLeft(), trial.plan().parallel()) * (double) first.warmTime().toNanos()
+                + (double) timeAfterSeeds(trial).toNanos();
     }
 
     private Duration timeAfterSeeds(Trial own) {
         if (first.runs().stream().anyMatch(Tally::hasFailed)) {
             return TimeShare.ofReport(own.settings().execution().explain());
+        } else if (!variety.isConcurrent() || own.races().mode() == RaceRules.Mode.OFF || first.startsNoThread()
+                || first.origin() == FirstSeeds.Origin.BORROWED) {
+            return Duration.ZERO;
         }
-        return variety.isConcurrent() && own.races().mode() != RaceRules.Mode.OFF ? first.detectorTime()
-                : Duration.ZERO;
+        return own.detectsRacesHere() ? first.warmTime().multipliedBy(2) : first.detectorTime();
     }
 }

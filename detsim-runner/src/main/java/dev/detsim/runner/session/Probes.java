@@ -1,5 +1,6 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.RunResult;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.RunContext;
@@ -52,6 +53,14 @@ public final class Probes {
         count.incrementAndGet();
         try (var target = new RunTarget(trial, runner.resources().jvms(), 1)) {
             return new OrderReplay.Probe(options.plan(), target.run(options));
+        }
+    }
+
+    /** Runs a seed once, without output. */
+    RunResult runSeed(Subject subject, long seed) {
+        var trial = runner.setUp(subject, defaults).trial();
+        try (var _ = Interrupts.suspend(); var target = new RunTarget(trial, runner.resources().jvms(), 1)) {
+            return target.run(trial.plan().options(seed).shown(Printing.NOTHING));
         }
     }
 

@@ -87,12 +87,12 @@ final class ResultFiles {
         attempt(() -> report.ifPresent(
                 file -> file.add(Stream.concat(entries.stream(), reports.unlisted(result)).toList(), ended)));
         attempt(() -> corpus.ifPresent(plans -> {
-            interimPlans.values().forEach(plan -> plan.ifPresent(plans::remove));
+            entries.forEach(entry -> interimPlans.getOrDefault(entry.test(), Optional.empty()).ifPresent(plans::remove));
             IntStream.range(0, verdicts.size())
                     .forEach(index -> addPlan(verdicts.get(index), entries.get(index)).map(SAVED::formatted)
                             .ifPresent(console));
         }));
-        interimPlans.clear();
+        entries.forEach(entry -> interimPlans.remove(entry.test()));
     }
 
     /** Adds the plan of a test's first failure, shrunk if that has been done, unless the corpus has found that failure. */

@@ -1,5 +1,6 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.RunResult;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.Location;
 import dev.detsim.runner.coverage.Check;
@@ -9,15 +10,18 @@ import dev.detsim.runner.finding.Baseline;
 import dev.detsim.runner.finding.Bug;
 import dev.detsim.runner.finding.Finding;
 import dev.detsim.runner.finding.KnownFailure;
+import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.NoticeText;
+import dev.detsim.runner.report.Summary;
 import dev.detsim.runner.search.SeedSearch;
-import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.CommonCause;
 import dev.detsim.runner.summary.Diagnosis;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.summary.SummaryRow.Section;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.verdict.TestOutcome;
 import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
@@ -32,7 +36,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** Collects the rows of the closing table during one test run. */
+/** Collects the rows of the closing table during one test run. It is thread-safe. */
 public final class RunSummary {
 
     /** The factor by which an extrapolated time is raised, because the runs of a check differ. */
@@ -42,27 +46,83 @@ public final class RunSummary {
     private final Set<String> simulated = new HashSet<>();
     private final Map<String, SummaryRow> rows = new LinkedHashMap<>();
 
-    RunSummary(Optional<Path> baselineFile, Consumer<String> console) {
+    /** The rows of the classes that have no verdict yet, and those of the search of error handling. */
+    private final Map<String, Map<String, SummaryRow>> soFar = new LinkedHashMap<>();
+    private final Consumer<Boolean> onChange;
+
+    /** Creates a summary without rows. {@code onChange} is told whether a change has added a finding. */
+    RunSummary(Optional<Path> baselineFile, Consumer<String> console, Consumer<Boolean> onChange) {
+        this.onChange = onChange;
         baseline = baselineFile.map(file -> new BaselineRows(file, console));
     }
 
     /** Adds tests that run without simulation. */
-    public void addUnsimulated(String name, long tests, String reason) {
+    public synchronized void addUnsimulated(String name, long tests, String reason) {
         put(new SummaryRow(Section.UNSIMULATED, name, tests, reason));
     }
 
     /** Records tests that an upgrade breaks, and that run on the project's own JDK and libraries. */
-    public void addBrokenByUpgrade(String name, long tests, String reason) {
+    public synchronized void addBrokenByUpgrade(String name, long tests, String reason) {
         put(new SummaryRow(Section.UNSIMULATED, SummaryRow.UPGRADE, name, tests, reason));
     }
 
     /** Notes which tests of the baseline exist in this module. */
-    void checkNames(Baseline entries, ClassLoader loader) {
+    synchronized void checkNames(Baseline entries, ClassLoader loader) {
         baseline.ifPresent(own -> own.checkNames(entries, loader));
     }
 
+    /** Notes the first seed of a class, for the table of a run that ends early. */
+    synchronized void addSurveyed(Subject subject, RunResult run) {
+        long tests = run.tests().entrySet().stream().filter(test -> !Tally.isAborted(run.of(test.getKey()))
+                && subject.qualified(test.getKey(), test.getValue().about()).isPresent()).count();
+        putSoFar(subject.type().getName(), new SummaryRow(Section.SIMULATED, "", tests, ""));
+        if (Sweep.hasEndedWell(run) && run.recording().evidence().surveyed().stream()
+                .anyMatch(survey -> !survey.inputs().isEmpty())) {
+            putSoFar(subject.type().getName(),
+                    new SummaryRow(Section.SOME_SEEDS, SummaryRow.STOPPED, nameOf(subject), 1, "1 seed so far"));
+        }
+    }
+
+    /** Notes a failing run, for that table. */
+    synchronized void addFailureSoFar(Occurrence run) {
+        if (run.check() != Check.ERROR_HANDLING || !run.subject().isOrdinary()) {
+            run.failures().keySet().forEach(test -> putSoFar(run.subject().type().getName(), SummaryRow
+                    .failed(run.nameOf(test), "seed " + run.run().seed(), Diagnosis.Category.UNKNOWN.alone())));
+        }
+    }
+
+    /** Notes a finding of the search of error handling, for that table. */
+    synchronized void addFoundSoFar(Bug.Handling bug, Subject test) {
+        putSoFar(test.type().getName(), rowOf(bug, test.qualified()));
+    }
+
+    /** Notes the result of a class that waits for that search, for that table. */
+    synchronized void addSoFar(TestResult result, List<SubjectRun> runs) {
+        var own = new RunSummary(Optional.empty(), _ -> {}, _ -> {});
+        own.add(result, runs);
+        String type = result.whole().source().subject().type().getName();
+        soFar.remove(type);
+        own.rows().stream().filter(row -> row.section() != Section.STATISTICS).forEach(row -> putSoFar(type, row));
+    }
+
+    private void putSoFar(String type, SummaryRow row) {
+        if (soFar.computeIfAbsent(type, _ -> new LinkedHashMap<>())
+                .putIfAbsent(row.section() + row.subject() + row.group(), row) == null) {
+            onChange.accept(row.section() == Section.FAILED);
+        }
+    }
+
     /** Adds a result. Tests that were skipped in every seed do not count as simulated. */
-    void add(TestResult result, List<SubjectRun> runs) {
+    synchronized void add(TestResult result, List<SubjectRun> runs) {
+        int before = rows.size();
+        addVerdicts(result);
+        boolean hasFindings = rows.size() > before;
+        runs.forEach(this::addRun);
+        soFar.remove(result.whole().source().subject().type().getName());
+        onChange.accept(hasFindings);
+    }
+
+    private void addVerdicts(TestResult result) {
         for (var verdict : result.listed()) {
             if (verdict.isTest() && !(verdict.outcome() instanceof TestOutcome.Aborted)) {
                 simulated.add(idOf(verdict.source(), verdict.id()));
@@ -81,36 +141,40 @@ public final class RunSummary {
             }
             verdict.incomplete().forEach(check -> addIncomplete(verdict.source(), check));
         }
-        for (var run : runs) {
-            run.swept().filter(_ -> run.time().isBudgeted()).ifPresent(sweep -> addSeeds(run, sweep));
-            run.record().findings().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
-                    "%s and %s, in %s".formatted(race.first().place(), race.second().place(),
-                            nameOf(run.record().subject())))));
-            run.notices().stream().filter(_ -> !run.record().isShard())
-                    .forEach(notice -> rows.putIfAbsent(Section.NOTICE + notice.bug().identity(),
-                            new SummaryRow(Section.NOTICE, notice.bug().asNotice().orElseThrow().names().getFirst(), 0,
-                                    NoticeText.brief(notice) + ", in " + nameOf(run.record().subject()))));
-            addBudgetFactors(run);
-            baseline.filter(_ -> !run.record().isShard()).ifPresent(own -> {
-                own.add(run.record(), run.setup().triage().baseline());
-                run.record().known().stream().map(KnownFailure::test)
-                        .filter(test -> !test.equals(TestRecord.WHOLE) || !run.record().subject().isOrdinary())
-                        .forEach(test -> simulated.add(idOf(run.record(), test)));
-            });
         }
+
+    private void addRun(SubjectRun run) {
+        run.swept().ifPresent(sweep -> addSeeds(run, sweep));
+        run.record().findings().races().forEach(race -> put(new SummaryRow(Section.RACE, race.memory(), 0,
+                "%s and %s, in %s".formatted(race.first().place(), race.second().place(),
+                        nameOf(run.record().subject())))));
+        run.notices().stream().filter(_ -> !run.record().isShard())
+                .forEach(notice -> rows.putIfAbsent(Section.NOTICE + notice.bug().identity(),
+                        new SummaryRow(Section.NOTICE, notice.bug().asNotice().orElseThrow().names().getFirst(), 0,
+                                NoticeText.brief(notice) + ", in " + nameOf(run.record().subject()))));
+        addBudgetFactors(run);
+        baseline.filter(_ -> !run.record().isShard()).ifPresent(own -> {
+            own.add(run.record(), run.setup().triage().baseline());
+            run.record().known().stream().map(KnownFailure::test)
+                    .filter(test -> !test.equals(TestRecord.WHOLE) || !run.record().subject().isOrdinary())
+                    .forEach(test -> simulated.add(idOf(run.record(), test)));
+        });
     }
 
     /** Each bug in error handling has a row, because one test can show several. */
     private void addHandling(Bug.Handling bug, String test) {
+        rows.putIfAbsent(Section.FAILED + bug.details().oracle().word() + bug.details().place(), rowOf(bug, test));
+    }
+
+    private static SummaryRow rowOf(Bug.Handling bug, String test) {
         var oracle = bug.details().oracle();
         var place = bug.details().place();
         int rank = List.of(HandlingOracle.values()).indexOf(oracle);
-        rows.putIfAbsent(Section.FAILED + oracle.word() + place,
-                SummaryRow
+        return SummaryRow
                         .failed(test, Location.brief(place),
                                 new Diagnosis(Diagnosis.Category.FAULT, rank, oracle.headline()))
                         .in(Optional.of(new SummaryRow.Group(
-                                new CommonCause(oracle.word() + place, Location.brief(place)), true))));
+                                new CommonCause(oracle.word() + place, Location.brief(place)), true)));
     }
 
     private void addSeeds(SubjectRun run, SeedSearch.Swept sweep) {
@@ -121,10 +185,18 @@ public final class RunSummary {
         if (stop == StopReason.REFUSED) {
             return; // The table lists the refused tests, and the sweep of the others.
         }
-        var row = new SummaryRow(ran == planned ? Section.ALL_SEEDS : Section.SOME_SEEDS, nameOf(subject), 0,
-                SummaryRow.share(ran, planned) + "  " + stop
-                        + (stop == StopReason.OUT_OF_TIME ? "; " + run.time().variety().level() : ""));
-        rows.putIfAbsent(row.section() + (subject.isOrdinary() ? row.subject() : subject.id()), row);
+        boolean isComplete = stop == StopReason.COMPLETE;
+        String text = SummaryRow.share(ran, planned) + "  " + stop
+                + (stop == StopReason.OUT_OF_TIME ? run.time().variety().remark() : "");
+        if (subject.isOrdinary()) {
+            put(new SummaryRow(Section.STATISTICS, nameOf(subject), 0,
+                    text + "; " + Summary.statistics(sweep.result(), run.time().first())));
+        }
+        if (run.time().isBudgeted()) {
+            var row = new SummaryRow(isComplete ? Section.ALL_SEEDS : Section.SOME_SEEDS,
+                    stop == StopReason.FAILED ? "" : SummaryRow.STOPPED, nameOf(subject), ran, text);
+            rows.putIfAbsent(row.section() + (subject.isOrdinary() ? row.subject() : subject.id()), row);
+        }
     }
 
     /** One order search serves all classes, and so does one search of error handling. */
@@ -151,7 +223,7 @@ public final class RunSummary {
     }
 
     /** Notes the factor by which the budget has to grow for a check to finish. */
-    void addBudgetFactor(Check check, Duration budget, double factor) {
+    synchronized void addBudgetFactor(Check check, Duration budget, double factor) {
         long seconds = (long) Math.ceil((double) budget.toMillis() * factor / 1000);
         rows.put(Section.ENOUGH_BUDGET + check.toString() + seconds,
                 new SummaryRow(Section.ENOUGH_BUDGET, check.toString(), "", seconds, ""));
@@ -171,9 +243,15 @@ public final class RunSummary {
         rows.putIfAbsent(row.section() + row.subject(), row);
     }
 
-    /** Returns the table of everything so far. */
-    ClosingTable table() {
-        return new ClosingTable(Stream.concat(Stream.of(new SummaryRow(Section.SIMULATED, "", simulated.size(), "")),
-                Stream.concat(rows.values().stream(), baseline.stream().flatMap(BaselineRows::rows))).toList());
+    /** Returns the rows of all verdicts. */
+    synchronized List<SummaryRow> rows() {
+        return Stream.concat(Stream.of(new SummaryRow(Section.SIMULATED, "", simulated.size(), "")),
+                Stream.concat(rows.values().stream(), baseline.stream().flatMap(BaselineRows::rows))).toList();
+    }
+
+    /** Returns the rows for a run that ends now. */
+    synchronized List<SummaryRow> rowsSoFar() {
+        return Stream.of(rows().stream(), soFar.values().stream().flatMap(own -> own.values().stream()),
+                Stream.of(new SummaryRow(Section.UNFINISHED, "", 0, ""))).flatMap(part -> part).toList();
     }
 }

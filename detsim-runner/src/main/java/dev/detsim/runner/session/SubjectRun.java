@@ -26,9 +26,11 @@ import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -44,13 +46,19 @@ final class SubjectRun {
     private final FindingReports reports;
     private final Map<String, String> commands = new ConcurrentHashMap<>();
     private final Instant began = Instant.now();
+    /** What it is doing, for status lines. */
+    private volatile String activity = "starting";
+    private final Set<String> printedNotices = new HashSet<>();
 
     SubjectRun(Setup setup, List<Search> searches, TestRecord record, Resources resources, BooleanSupplier isCanceled,
             TimeShare time) {
         this.setup = setup;
         this.searches = searches;
         this.record = record;
-        log = new LiveLog(setup, searches, () -> resources.results().saveInterim(this));
+        log = new LiveLog(setup, searches, () -> {
+            resources.results().saveInterim(this);
+            record.findings().failingRuns().forEach(resources.summary()::addFailureSoFar);
+        });
         log.skip(time.first());
         context = new RunContext(record, setup.triage(), resources.jvms(), log, isCanceled,
                 ConcurrentHashMap.newKeySet(), time);
@@ -77,16 +85,33 @@ final class SubjectRun {
             record.add(skipped.isPresent() ? new Coverage(search.check(), StopReason.NOT_RUN, 0, skipped)
                     : run(search, deadlines.of(search, searches.subList(index + 1, searches.size()))));
         }
-        if (!record.isShard()) {
-            printNotices();
-            reports.write();
-            PlannedRun.sign(trial);
-        }
+        report();
         searches.forEach(search -> search.conclude(record));
         if (trial.settings().mode() instanceof Mode.SingleSeed && record.failures() == 0
                 && trial.settings().output().fingerprint().isEmpty()) {
             VisibleProperties.of(trial.around().system(), trial.subject().isOrdinary()).hint().ifPresent(trial::say);
         }
+    }
+
+    /** Runs a search that was postponed, whatever the others have shown. */
+    void runLate(Search search) {
+        record.request(search.check());
+        record.add(run(search, () -> Deadline.NONE));
+        report();
+    }
+
+    private void report() {
+        if (!record.isShard()) {
+            activity = "explaining a failure";
+            printNotices();
+            reports.write();
+            PlannedRun.sign(setup.trial());
+        }
+    }
+
+    /** Returns what it is doing. Any thread may call this method. */
+    String status() {
+        return record.subject().spoken() + ": " + activity;
     }
 
     /** Returns the notices. The symptoms of a test that cannot be simulated mean nothing. */
@@ -109,14 +134,16 @@ final class SubjectRun {
 
     /** A flaky-test search has many sweeps of one test, and lists its notices only in the closing table. */
     private void printNotices() {
-        if (!notices().isEmpty() && !setup.trial().isFlakySearch()) {
-            String text = NoticeText.of(record.subject().spoken(), notices(), symptomRules(), log::commandFor);
+        var news = notices().stream().filter(notice -> printedNotices.add(notice.bug().identity())).toList();
+        if (!news.isEmpty() && !setup.trial().isFlakySearch()) {
+            String text = NoticeText.of(record.subject().spoken(), news, symptomRules(), log::commandFor);
             setup.trial().print(text);
             GradleWorker.show(text);
         }
     }
 
     private Coverage run(Search search, Supplier<Deadline> deadline) {
+        activity = "running the check [" + search.check() + "]";
         try (var _ = LastWords.of(this::printFailuresSoFar);
                 var runs = new Runs(context, setup.trial(), search.check(), deadline)) {
             var coverage = search.run(runs);

@@ -19,7 +19,7 @@ import dev.detsim.runner.plan.Planner;
 import dev.detsim.runner.plan.RunFiles;
 import dev.detsim.runner.plan.Surroundings;
 import dev.detsim.runner.report.NeverHeld;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.report.Summary;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
@@ -47,6 +47,9 @@ public final class SubjectRunner implements AutoCloseable {
     private final Resources resources;
     private final Instant created;
     private final HandlingSearches handling = new HandlingSearches(this);
+    private final SuiteSurvey survey = new SuiteSurvey(this);
+    private final StatusConsole console;
+    private final Closing closing;
     /** Empty until the first test has started. */
     private Optional<Inputs> inputs = Optional.empty();
     private boolean hasPlainTests;
@@ -57,8 +60,11 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     /** Creates a runner that gets only half of the time budget unless it {@code isAlone}, because another runner has other kinds of tests. */
-    public SubjectRunner(Surroundings around, Settings settings, boolean isAlone) {
-        this.around = around;
+    public SubjectRunner(Surroundings given, Settings settings, boolean isAlone) {
+        closing = new Closing(given, settings);
+        console = new StatusConsole(given.console().err(),
+                given.isReal() ? settings.output().progress() : Duration.ZERO, closing::noteOutput);
+        around = given.with(new Surroundings.Console(given.console().out(), console));
         this.created = around.start().get().time();
         this.settings = settings.given().randomBase() ? settings.withBase(pickBase(around)) : settings;
         this.jvms = new SeedProcessPool(around.jvms(), around.system());
@@ -66,7 +72,7 @@ public final class SubjectRunner implements AutoCloseable {
         this.resources = new Resources(jvms, new ExplanationTime(settings.execution()),
                 new ResultFiles(this.settings, corpus.filter(_ -> settings.files().corpus().isPresent()),
                         around.console().err()::println),
-                new RunSummary(settings.files().baseline(), around.console().err()::println),
+                closing.summary,
                 new ReportedCauses(),
                 new TimeBudget(
                         TimeBudget.partOfBuild(settings.execution().budget().orElse(Duration.ZERO), around.system())
@@ -100,28 +106,61 @@ public final class SubjectRunner implements AutoCloseable {
      */
     public void prepare(Subject subject, Defaults defaults) {
         if (hasBudget()) {
-            resources.time().add(subject, new PendingSweep(() -> {
-                if (inputs.isEmpty()) {
-                    print("detsim: running the first seed of each test, to divide detsim.budget");
-                    resources.results().started(subject); // A JVM that dies from now on leaves an unfinished report.
-                }
-                return setUp(subject, defaults);
-            }, jvms));
+            if (inputs.isEmpty()) {
+                print("detsim: running the first seed of each test, to divide detsim.budget");
+            }
+            resources.time().add(subject,
+                    new PendingSweep(() -> setUpAhead(subject, defaults), jvms, Optional.empty(),
+                            Optional.of(summary()::addFailureSoFar)));
         }
     }
 
-    /** Runs the search of error handling for all plain tests, if the options ask for it. Call it first; their sessions report its findings. */
-    public void searchErrorHandling(Supplier<List<Subject>> subjects, Defaults defaults, BooleanSupplier isCanceled) {
+    /** Prepares a subject whose seeds run before its session. Any thread may call this method. */
+    synchronized Setup setUpAhead(Subject subject, Defaults defaults) {
+        if (inputs.isEmpty()) {
+            resources.results().started(subject); // A JVM that dies from now on leaves an unfinished report.
+        }
+        return setUp(subject, defaults);
+    }
+
+    /** Returns the survey of the plain tests. */
+    public SuiteSurvey survey() {
+        return survey;
+    }
+
+    boolean searchesErrorHandling() {
         var mode = settings.mode();
-        boolean isWanted = settings.overrides().searches().filter(Searches::errorHandling).isPresent()
+        return settings.overrides().searches().filter(Searches::errorHandling).isPresent()
                 && (mode instanceof Mode.Sweep || mode instanceof Mode.Shard || mode instanceof Mode.Merge
                         || mode instanceof Mode.FixVerification);
-        List<Subject> all = isWanted ? subjects.get() : List.of();
+    }
+
+    /** Notes that the search of error handling will follow some sessions. Those that {@linkplain TestSession#awaitSearch await it} must finish after it. */
+    public void postponeSearch() {
+        handling.postpone();
+    }
+
+    /** Runs the search of error handling for all plain tests, if the options ask for it. Their sessions report its findings. */
+    public void searchErrorHandling(Supplier<List<Subject>> subjects, Defaults defaults, BooleanSupplier isCanceled) {
+        List<Subject> all = searchesErrorHandling() ? subjects.get() : List.of();
         if (!all.isEmpty() && hasBudget()) {
-            resources.time().spendAhead(deadline -> handling.searchAll(all, defaults, deadline, isCanceled));
+            resources.time().spendOnSearch(deadline -> handling.searchAll(all, defaults, deadline, isCanceled));
         } else if (!all.isEmpty()) {
             handling.searchAll(all, defaults, Deadline.NONE, isCanceled);
         }
+    }
+
+    /** Says what the runner is doing whenever nothing has been printed for a while, until the result is closed. */
+    StatusConsole.Activity status(Supplier<String> text) {
+        return console.during(text);
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    Surroundings around() {
+        return around;
     }
 
     HandlingSearches handling() {
@@ -166,7 +205,13 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     Setup setUp(Subject subject, Defaults defaults, Settings own) {
-        hasPlainTests |= subject.isOrdinary() && settings.plainTests().areSimulated();
+        if (subject.isOrdinary() && settings.plainTests().areSimulated()) {
+            hasPlainTests = true;
+            console.dropRepeatedWarnings();
+        }
+        if (hasPlainTests || hasBudget() || settings.files().baseline().isPresent()) {
+            closing.add(subject);
+        }
         var read = inputs.orElseGet(() -> begin(subject.type().getClassLoader()));
         return Setup.of(Planner.of(subject, defaults, read.now()), own, around, read);
     }
@@ -238,6 +283,7 @@ public final class SubjectRunner implements AutoCloseable {
     /** Ends the forked JVMs, and names the code that no simulation has reached. */
     @Override
     public void close() {
+        console.close();
         jvms.close();
         if (settings.mode() instanceof Mode.FixVerification(Path report)) {
             closeProof(report);
@@ -248,18 +294,10 @@ public final class SubjectRunner implements AutoCloseable {
                 print("detsim: no simulation has reached Detsim.buggify() at " + String.join(", ", missing));
             }
             NeverHeld.last().ifPresent(this::print);
+            Summary.jvmWarnings().filter(_ -> hasPlainTests).forEach(this::print);
         }
-        closeSummary();
-    }
-
-    /** The Maven plugin prints one table for the whole build. Without it, a run of simulations prints a table only for a budget or a baseline. */
-    private void closeSummary() {
         settings.execution().budget().ifPresent(budget -> resources.summary().addBudgetFactor(Check.RACES, budget,
                 resources.time().factorForAllChecks()));
-        var table = resources.summary().table();
-        if (!SummaryRow.saveForBuild(table.rows(), around.system())
-                && (hasPlainTests || hasBudget() || settings.files().baseline().isPresent()) && hasSwept()) {
-            table.lines().forEach(this::print);
-        }
+        closing.close();
     }
 }

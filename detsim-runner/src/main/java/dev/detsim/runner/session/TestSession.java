@@ -13,15 +13,18 @@ import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.search.OrderReplay;
 import dev.detsim.runner.search.Search;
 import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.sweep.FirstSeeds;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.sweep.TimeShare;
+import dev.detsim.runner.sweep.Variety;
 import dev.detsim.runner.verdict.Judge;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import dev.detsim.runner.verdict.TestResult;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -39,6 +42,7 @@ public final class TestSession {
     private final BooleanSupplier isCanceled;
     private final List<TestRecord> records = new ArrayList<>();
     private final List<SubjectRun> runs = new ArrayList<>();
+    private boolean awaitsSearch;
 
     TestSession(SubjectRunner runner, Settings settings, Predicate<String> isSelected, BooleanSupplier isCanceled) {
         this.runner = runner;
@@ -50,13 +54,36 @@ public final class TestSession {
 
     /** Runs one of so many subjects that are left to share the time budget. Its sweep ends early once it {@code isEnough}. */
     public void run(Subject subject, Defaults defaults, long left, Predicate<Tally> isEnough) {
-        var mode = settings.mode();
-        Consumer<TimeShare> checks = time -> run(subject, defaults, searches(mode, SeedRules.until(isEnough)), time);
+        var turn = runner.survey().turnOf(subject, isCanceled);
+        boolean isBorrowed = turn.sweep().filter(own -> own.first().origin() == FirstSeeds.Origin.BORROWED).isPresent();
+        var searches = searches(settings.mode(), SeedRules.until(isEnough)).andThen(all -> all.stream()
+                .filter(search -> !isBorrowed || !search.check().has(Check.Trait.REPEATS_SEEDS)).toList());
+        Consumer<TimeShare> checks = time -> {
+            run(turn.subject(), defaults, searches, time);
+            turn.failure().flatMap(failure -> failure.unseenIn(soFar()))
+                    .ifPresent(failure -> repeat(failure, defaults, time));
+        };
         if (TimeBudget.appliesTo(settings)) {
             runner.resources().time().spend(subject, left, checks);
         } else {
-            checks.accept(TimeShare.until(Deadline.NONE));
+            checks.accept(turn.sweep().map(own -> TimeShare.until(Deadline.NONE, own.first(), own.variety()))
+                    .orElseGet(() -> TimeShare.until(Deadline.NONE)));
         }
+    }
+
+    private void repeat(SharedFailure failure, Defaults defaults, TimeShare time) {
+        Subject smallest;
+        try (var _ = runner.status(() -> failure.member().spoken() + ": finding the classes after which it fails")) {
+            smallest = failure.smallest(subject -> new Probes(runner, defaults).runSeed(subject, failure.run().seed()),
+                    time.limits().overrun().get());
+        }
+        run(smallest, defaults, _ -> List.of(failure),
+                new TimeShare(Deadline.NONE, time.limits(), FirstSeeds.NONE, new Variety(), Map.of()));
+    }
+
+    /** Leaves the findings of the search of error handling to {@link #finish}, because that search follows the seeds. */
+    public void awaitSearch() {
+        awaitsSearch = true;
     }
 
     /** Runs those tests of a plain class that its seeds did not reach. No shard knows which these are, so the merge step runs their seeds. */
@@ -148,13 +175,22 @@ public final class TestSession {
             runner.resources().results().started(subject);
             time.first().throwError();
             var setup = runner.setUp(subject, defaults, settings);
-            runs.add(new SubjectRun(setup, searches.apply(setup), record, runner.resources(), isCanceled, time));
-            runs.getLast().run();
+            var run = new SubjectRun(setup, searches.apply(setup).stream()
+                    .filter(search -> !awaitsSearch || search.check() != Check.ERROR_HANDLING).toList(), record,
+                    runner.resources(), isCanceled, time);
+            runs.add(run);
+            try (var _ = runner.status(run::status)) {
+                run.run();
+            }
+            if (awaitsSearch) {
+                runner.summary().addSoFar(soFar(), runs);
+            }
             announceRefusal(record);
             if (record.failures() == 0) {
                 interrupts.check();
             }
         } catch (RuntimeException | Error error) {
+            awaitsSearch = false;
             record.fail(error);
             record.checks().forEach(check -> record
                     .add(new Coverage(check.check(), StopReason.NOT_RUN, check.runs(), Optional.of("of an error"))));
@@ -195,8 +231,21 @@ public final class TestSession {
         return Judge.judge(records, isSelected);
     }
 
+    private void addFindingsOfSearch(SubjectRun run) {
+        try (var _ = Interrupts.suspend(); var _ = runner.status(run::status)) {
+            run.runLate(runner.handling().searchOf(run.setup()));
+        } catch (RuntimeException | Error error) {
+            run.record().fail(error);
+            run.record().add(new Coverage(Check.ERROR_HANDLING, StopReason.NOT_RUN, 0, Optional.of("of an error")));
+        }
+    }
+
     /** Judges the test, and gives the result to the JSON report and the closing table. The caller gives it to the test framework. */
     public TestResult finish() {
+        if (awaitsSearch) {
+            awaitsSearch = false;
+            runner.resources().time().spendLate(() -> runs.forEach(this::addFindingsOfSearch));
+        }
         var result = soFar();
         runner.resources().summary().add(result, runs);
         runner.resources().results().finished(result, runs);

@@ -13,23 +13,29 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
  * Divides real time among subjects. All of them first run one seed, which shows their cost and their {@link Variety}. They then run in turn,
  * each with a weighted max-min fair share of the remaining time: a subject that needs less than its share leaves the rest to the others,
- * including earlier ones.
+ *  including earlier ones.
+ *
+ * <p>Plain classes have two more rules. The cheapest classes with threads get all of their seeds, as long as they need at most half of the time
+ * together. The search of error handling comes last, and has the weight of all classes.
  */
 public final class TimeBudget {
     /** The part of the budget by which failure reports may exceed it. */
-    private static final double OVERTIME = 0.15;
+    private static final double OVERTIME = 0.1;
     /** The part of the remaining time after which no subject gets a second batch ahead of its sweep. */
     private static final double MEASURING = 0.25;
     /** The factor by which class loading is assumed to slow down a first seed, at most. */
@@ -56,6 +62,10 @@ public final class TimeBudget {
     /** The same for only a few seeds of each. */
     private double forFewSeeds;
     private Duration longestFirstBatch = Duration.ZERO;
+    /** The classes that get all of their seeds, each with the nanoseconds that it may use. */
+    private final Map<Subject, Long> preferred = new HashMap<>();
+    /** The demand of the search of error handling, until it starts. */
+    private Optional<Demand> search = Optional.empty();
 
     /** A subject that waits for its share. */
     interface Claim {
@@ -109,9 +119,51 @@ public final class TimeBudget {
         waiting.put(subject, claim);
     }
 
-    /** Runs a search that spans all subjects. It leaves a fifth of the time to their own checks. */
-    void spendAhead(Consumer<Deadline> search) {
-        charge(() -> search.accept(Deadline.after(Duration.ofNanos(unspent - unspent / 5), clock)));
+    /**
+     * Adds the subjects of a survey. That takes at most half of the budget, so that a slow suite still gets more than one seed where it matters.
+     *
+     * @param searchNanos the expected time of the search of error handling
+     */
+    void addSurveyed(Map<Subject, Claim> claims, Duration took, double searchNanos) {
+        unspent -= Math.min(took.toNanos(), unspent / 2);
+        hasStarted = true;
+        waiting.putAll(claims);
+        earliest = earliest.or(() -> claims.values().stream().findFirst());
+        double room = (double) unspent / 2;
+        for (var each : claims.entrySet().stream().filter(claim -> !claim.getValue().first().startsNoThread())
+                .sorted(Comparator.comparingDouble(claim -> claim.getValue().neededNanos())).toList()) {
+            room -= each.getValue().neededNanos();
+            if (room >= 0) {
+                preferred.put(each.getKey(), (long) (2 * each.getValue().neededNanos()));
+            }
+        }
+        int weight = Math.max(1, claims.values().stream().mapToInt(claim -> levelOf(claim).weight()).sum());
+        search = Optional.of(new Demand(weight, 2 * searchNanos)).filter(_ -> searchNanos > 0);
+    }
+
+    /** Adds a subject whose seeds have run in the time of another one. */
+    void addWaiting(Subject subject, Claim claim) {
+        if (total > 0) {
+            waiting.put(subject, claim);
+        }
+    }
+
+    /** Returns the time that is left. */
+    Duration unspent() {
+        return Duration.ofNanos(Math.max(0, unspent));
+    }
+
+    /** Runs the search that spans all subjects. It gets what the subjects that are still waiting do not need, and at least half of the time. */
+    void spendOnSearch(Consumer<Deadline> run) {
+        search = Optional.empty();
+        double needed = waiting.values().stream().mapToDouble(Claim::neededNanos).sum();
+        long reserved = (long) Math.min(earliest.isPresent() ? needed : Double.MAX_VALUE, (double) unspent / 2);
+        charge(() -> run.accept(Deadline.after(Duration.ofNanos(unspent - reserved), clock)));
+    }
+
+    /** Runs the checks that a subject has postponed, and their reports. */
+    void spendLate(Runnable checks) {
+        charge(checks);
     }
 
     /** Runs the checks and reports of a subject. If no subject was added, it gets an equal share with those that are {@code left}. */
@@ -123,10 +175,12 @@ public final class TimeBudget {
         var others = earliest.isPresent() ? demandsOf(waiting.values().stream())
                 : Collections.nCopies(Math.toIntExact(Math.max(0, left - 1)),
                         new Demand(Level.INTERLEAVINGS.weight(), Double.POSITIVE_INFINITY));
-        var share = share(claim.map(TimeBudget::levelOf).orElse(Level.INTERLEAVINGS), others);
+        var least = Duration.ofNanos(Math.min(unspent, Objects.requireNonNullElse(preferred.remove(subject), 0L)));
+        Function<Level, Duration> shares = level -> Collections.max(List.of(least, share(level, others)));
+        var share = shares.apply(claim.map(TimeBudget::levelOf).orElse(Level.INTERLEAVINGS));
         var byLevel = new EnumMap<Level, Deadline>(Level.class);
         if (earliest.isPresent()) {
-            Stream.of(Level.values()).forEach(level -> byLevel.put(level, Deadline.after(share(level, others), clock)));
+            Stream.of(Level.values()).forEach(level -> byLevel.put(level, Deadline.after(shares.apply(level), clock)));
         }
         charge(() -> checks.accept(new TimeShare(Deadline.after(share, clock), limits(others.isEmpty()),
                 claim.map(Claim::first).orElse(FirstSeeds.NONE), claim.map(Claim::variety).orElseGet(Variety::new),
@@ -186,8 +240,8 @@ public final class TimeBudget {
     }
 
     /** Returns the demands in the order in which growing shares satisfy them. */
-    private static List<Demand> demandsOf(Stream<Claim> claims) {
-        return claims.map(claim -> new Demand(levelOf(claim).weight(), claim.neededNanos()))
+    private List<Demand> demandsOf(Stream<Claim> claims) {
+        return Stream.concat(claims.map(claim -> new Demand(levelOf(claim).weight(), claim.neededNanos())), search.stream())
                 .sorted(Comparator.comparingDouble(demand -> demand.nanos() / demand.weight())).toList();
     }
 

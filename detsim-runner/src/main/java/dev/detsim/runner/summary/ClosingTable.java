@@ -1,17 +1,29 @@
 package dev.detsim.runner.summary;
 
 import dev.detsim.runner.summary.SummaryRow.Section;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The result of a whole build: what was simulated, what was not, and the failures in the order in which to look at them. */
 public record ClosingTable(List<SummaryRow> rows) {
+    /** The name of the file with the whole table. */
+    public static final String FILE = "summary.txt";
+    static final String FAILURES = "Failures, the likeliest bugs first:";
+    static final String RACES = "Data races:";
+    static final String NOTICES = "Notices, which failed no test:";
+    static final String INCOMPLETE = "Incomplete checks:";
+    static final String SEEDS = "Seeds within detsim.budget:";
+    static final String UNSIMULATED = "Not simulated:";
     /** Maximum length of a line. Entries of the baseline are exempt, because users copy and search them. */
     private static final int WIDTH = 150;
     /** A longer name does not widen the first column. */
@@ -27,19 +39,45 @@ public record ClosingTable(List<SummaryRow> rows) {
         return in(section).stream().mapToLong(SummaryRow::tests).sum();
     }
 
-    /** Returns the lines of the table. */
-    public List<String> lines() {
+    /** Saves the whole table in a file, and returns the short one for the console. Without a file, it returns the whole table. */
+    public List<String> publish(Optional<Path> file) {
+        try {
+            if (file.isPresent()) {
+                var whole = new ArrayList<>(lines());
+                whole.addAll(aligned("Seeds of each class:", linesOf(Section.STATISTICS)));
+                Files.createDirectories(file.get().getParent());
+                return new ShortTable(this).lines(Files.write(file.get(), whole));
+            }
+        } catch (IOException unwritable) {
+            // Nothing is lost, because the console then has everything.
+        }
+        return lines();
+    }
+
+    String headline() {
         long simulated = count(Section.SIMULATED);
-        var lines = new ArrayList<>(List.of(String.format(Locale.ROOT,
-                "detsim: %,d %s simulated, %,d not simulated, %,d failed",
-                simulated, simulated == 1 ? "test" : "tests", count(Section.UNSIMULATED), count(Section.FAILED))));
-        add(lines, "Failures, the likeliest bugs first:", FailureRows.of(in(Section.FAILED)));
-        add(lines, "Data races:", Section.RACE);
-        add(lines, "Notices, which failed no test:", Section.NOTICE);
-        add(lines, "Incomplete checks:", incomplete());
-        add(lines, "Seeds within detsim.budget:", seeds());
-        add(lines, "Not simulated:", Section.UNSIMULATED);
+        return String.format(Locale.ROOT, "detsim: %,d %s simulated, %,d not simulated, %,d failed%s", simulated,
+                simulated == 1 ? "test" : "tests", count(Section.UNSIMULATED), count(Section.FAILED),
+                in(Section.UNFINISHED).isEmpty() ? "" : " so far; the run has not finished");
+    }
+
+    /** Returns the lines of the whole table. */
+    public List<String> lines() {
+        var lines = new ArrayList<>(List.of(headline()));
+        add(lines, FAILURES, FailureRows.of(in(Section.FAILED)));
+        add(lines, RACES, Section.RACE);
+        add(lines, NOTICES, Section.NOTICE);
+        add(lines, INCOMPLETE, incomplete());
+        add(lines, SEEDS, seeds());
+        add(lines, UNSIMULATED, Section.UNSIMULATED);
         addEntries(lines, "Known failures from the baseline:", Section.KNOWN);
+        lines.addAll(baselineAdvice());
+        return lines;
+    }
+
+    /** Returns the sections that ask for an edit of the baseline. */
+    List<String> baselineAdvice() {
+        var lines = new ArrayList<String>();
         add(lines, "Messages of known failures that their entries do not show; check that each is the known bug:",
                 Section.KNOWN_MESSAGE);
         addEntries(lines, "The outdated entries can hide new bugs. Replace them by these lines:", Section.REPLACEMENT);
@@ -50,17 +88,17 @@ public record ClosingTable(List<SummaryRow> rows) {
     }
 
     /** A check that has run out of time in several tests is stated once, with their names below it. */
-    private List<Line> incomplete() {
+    List<Line> incomplete() {
         var lines = new ArrayList<>(linesOf(Section.INCOMPLETE));
         in(Section.OUT_OF_TIME).stream()
                 .collect(Collectors.groupingBy(SummaryRow::rank, TreeMap::new, Collectors.toList()))
                 .forEach((check, missed) -> {
                     if (missed.size() == 1) {
-                        lines.add(new Line(missed.get(0).subject(), missed.get(0).text() + enoughBudget(check)));
+                        lines.add(new Line(missed.get(0).name(), missed.get(0).text() + enoughBudget(check)));
                     } else {
                         lines.add(new Line(String.format(Locale.ROOT, "%,d sweeps", missed.size()),
                                 check + ": out of time" + enoughBudget(check)));
-                        missed.stream().map(SummaryRow::subject).distinct()
+                        missed.stream().map(SummaryRow::name).distinct()
                                 .forEach(name -> lines.add(new Line("  " + name, "")));
                     }
                 });
@@ -69,18 +107,22 @@ public record ClosingTable(List<SummaryRow> rows) {
 
     private String enoughBudget(String check) {
         return in(Section.ENOUGH_BUDGET).stream().filter(row -> row.rank().equals(check)).map(SummaryRow::tests)
-                .max(Long::compare)
-                .map(seconds -> seconds <= 120 ? (seconds + 9) / 10 * 10 + "s" : (seconds + 59) / 60 + "m")
-                .map("; about -Ddetsim.budget=%s would suffice"::formatted).orElse("");
+                .max(Long::compare).map(ClosingTable::budgetOf).map("; about -Ddetsim.budget=%s would suffice"::formatted)
+                .orElse("");
     }
 
-    private List<Line> seeds() {
+    /** Returns a value for {@code detsim.budget} of at least so many seconds. */
+    public static String budgetOf(long seconds) {
+        return seconds <= 120 ? (seconds + 9) / 10 * 10 + "s" : (seconds + 59) / 60 + "m";
+    }
+
+    List<Line> seeds() {
         var complete = in(Section.ALL_SEEDS).stream()
                 .collect(Collectors.groupingBy(SummaryRow::text, TreeMap::new, Collectors.toList()));
         var lines = new ArrayList<Line>();
-        in(Section.SOME_SEEDS).forEach(row -> lines.add(new Line(row.subject(), row.text())));
+        in(Section.SOME_SEEDS).forEach(row -> lines.add(new Line(row.name(), row.text())));
         complete.forEach((text, same) -> lines.add(new Line(
-                same.size() == 1 ? same.get(0).subject() : String.format(Locale.ROOT, "%,d sweeps", same.size()),
+                same.size() == 1 ? same.get(0).name() : String.format(Locale.ROOT, "%,d sweeps", same.size()),
                 text)));
         return lines;
     }
@@ -97,11 +139,11 @@ public record ClosingTable(List<SummaryRow> rows) {
         lines.addAll(aligned(heading, linesOf(section)));
     }
 
-    private List<Line> linesOf(Section section) {
+    List<Line> linesOf(Section section) {
         return in(section).stream().map(row -> new Line(name(row), row.text())).toList();
     }
 
-    private static List<String> aligned(String heading, List<Line> own) {
+    static List<String> aligned(String heading, List<Line> own) {
         int width = own.stream().filter(line -> !line.text().isEmpty()).mapToInt(line -> line.name().length())
                 .filter(length -> length <= LONGEST_ALIGNED_NAME).max().orElse(0);
         return own.isEmpty() ? List.of() : Stream.concat(Stream.of(heading), own.stream()
@@ -134,10 +176,11 @@ public record ClosingTable(List<SummaryRow> rows) {
     }
 
     private static String name(SummaryRow row) {
-        return row.subject() + (row.tests() > 1 ? String.format(Locale.ROOT, " (%,d tests)", row.tests()) : "");
+        return row.name() + (row.tests() > 1 ? String.format(Locale.ROOT, " (%,d tests)", row.tests()) : "");
     }
 
-    private List<SummaryRow> in(Section section) {
+    /** Returns the rows of a section, in their order. */
+    public List<SummaryRow> in(Section section) {
         var settled = rows.stream().filter(row -> row.section() == Section.PRESENT).map(SummaryRow::subject)
                 .collect(Collectors.toCollection(HashSet::new));
         // All modules of a build can share a baseline. A test is listed once, and only if none of them has it.

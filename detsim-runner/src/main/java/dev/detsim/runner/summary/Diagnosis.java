@@ -19,12 +19,12 @@ public record Diagnosis(Category category, long delayNanos, String text) {
     public enum Category {
         /** The order of threads decides, without any injected delay. */
         THREAD_SWITCH("needs only a thread switch"),
+        /** A node, link or disk has to fail. */
+        FAULT("needs an injected fault"),
         /** A thread has to be slow. */
         DELAY("needs a delay"),
         /** The test relies on a thread being slow, as it usually is on a plain JVM. */
         TIMING("races with another thread or the clock"),
-        /** A node, link or disk has to fail. */
-        FAULT("needs an injected fault"),
         /** Other tests decide, through the state that they leave. */
         TEST_ORDER("depends on test order"),
         /** Some seeds fail and others pass, although none is preempted or delayed. */

@@ -1,15 +1,9 @@
 package dev.detsim.runner.summary;
 
 import dev.detsim.runner.json.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Properties;
 
 /**
  * One fact for the closing table. Rows travel from test JVMs to the Maven plugin as lines of text.
@@ -19,13 +13,17 @@ import java.util.Properties;
  * @param tests   the number of tests that the row stands for
  * @param text    the reason or result
  * @param group   the cause of a failure, if other failures may have it too
+ * @param module  the module that it is about; empty unless the build has several
  */
-public record SummaryRow(Section section, String rank, String subject, long tests, String text, Optional<Group> group) {
+public record SummaryRow(Section section, String rank, String subject, long tests, String text, Optional<Group> group,
+        String module) {
     /** The system property with the directory that collects the rows of all test JVMs of one execution. */
     public static final String DIRECTORY = "dev.detsim.summary";
 
     /** The rank of tests that are not simulated because an upgrade breaks them. */
     public static final String UPGRADE = "upgrade";
+    /** The rank of a sweep that the time or an interrupt has stopped. */
+    public static final String STOPPED = "stopped";
     /** Separates how often a test failed from its diagnosis. */
     private static final String GAP = "  ";
 
@@ -45,10 +43,16 @@ public record SummaryRow(Section section, String rank, String subject, long test
         MISSING,
         /** A test that the baseline names, and that one module has. It is not printed. */
         PRESENT, NEW_ENTRY,
-        /** A sweep under a time budget that has stopped before its last seed. */
+        /** A sweep that has stopped before its last seed. It holds its seeds in place of a number of tests. */
         SOME_SEEDS,
         /** A sweep under a time budget that has run all of its seeds. Those with equally many share a line. */
-        ALL_SEEDS
+        ALL_SEEDS,
+        /** The seeds and the speed of a plain class, for the file. */
+        STATISTICS,
+        /** A command that would check more. That with the first rank is printed. */
+        NEXT,
+        /** Says that a test run has not reached its end. */
+        UNFINISHED
     }
 
     /**
@@ -61,7 +65,7 @@ public record SummaryRow(Section section, String rank, String subject, long test
 
     /** Creates a row without a group. */
     public SummaryRow(Section section, String rank, String subject, long tests, String text) {
-        this(section, rank, subject, tests, text, Optional.empty());
+        this(section, rank, subject, tests, text, Optional.empty(), "");
     }
 
     /** Creates a row without a rank. */
@@ -84,7 +88,17 @@ public record SummaryRow(Section section, String rank, String subject, long test
 
     /** Returns a copy in a group. */
     public SummaryRow in(Optional<Group> other) {
-        return new SummaryRow(section, rank, subject, tests, text, other);
+        return new SummaryRow(section, rank, subject, tests, text, other, module);
+    }
+
+    /** Returns a copy that names its module. */
+    public SummaryRow ofModule(String name) {
+        return new SummaryRow(section, rank, subject, tests, text, group, name);
+    }
+
+    /** Returns its subject, after its module. */
+    String name() {
+        return module.isEmpty() || subject.isEmpty() ? subject : module + ": " + subject;
     }
 
     /** Returns how often the test of a {@link #failed} row failed. */
@@ -104,37 +118,6 @@ public record SummaryRow(Section section, String rank, String subject, long test
     /** Returns a text such as {@code 3 of 10 seeds}. */
     public static String share(long some, long seeds) {
         return String.format(Locale.ROOT, "%,d of %,d %s", some, seeds, seeds == 1 ? "seed" : "seeds");
-    }
-
-    /** Writes rows to a new file in a directory. */
-    public static void save(List<SummaryRow> rows, Path directory) throws IOException {
-        Files.write(Files.createTempFile(Files.createDirectories(directory), "rows", ".txt"),
-                rows.stream().map(SummaryRow::line).toList());
-    }
-
-    /** Saves the rows for the Maven plugin, and returns whether that plugin has asked for them in the system properties. */
-    public static boolean saveForBuild(List<SummaryRow> rows, Properties system) {
-        String directory = system.getProperty(DIRECTORY);
-        try {
-            if (directory != null) {
-                save(rows, Path.of(directory));
-            }
-            return directory != null;
-        } catch (IOException e) {
-            throw new UncheckedIOException("[" + directory + "]: expected a writable directory for the closing table",
-                    e);
-        }
-    }
-
-    /** Reads all rows that have been saved in a directory. */
-    public static List<SummaryRow> load(Path directory) throws IOException {
-        var rows = new ArrayList<SummaryRow>();
-        try (var files = Files.newDirectoryStream(directory)) {
-            for (Path file : files) {
-                Files.readAllLines(file).forEach(line -> rows.add(parse(line)));
-            }
-        }
-        return rows;
     }
 
     /** Returns it as a line of text. */

@@ -112,6 +112,12 @@ public final class Sweep {
         return LostSeed.is(run) || isStuck(run) || run.tainted();
     }
 
+    /** Returns whether a run has reached its end without any failure, and has left no thread behind. */
+    public static boolean hasEndedWell(RunResult run) {
+        return !Tally.hasFailed(run) && !run.tainted() && !run.counters().containsKey(CounterNames.CUT_OFF)
+                && run.tests().keySet().stream().map(run::of).noneMatch(Tally::hasFailed);
+    }
+
     private void count(RunResult result) {
         if (LostSeed.is(result)) {
             lost.add(result);

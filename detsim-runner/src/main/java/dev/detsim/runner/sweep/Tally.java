@@ -33,7 +33,8 @@ public final class Tally {
 
     void add(RunResult result) {
         result.counters().forEach(this::count);
-        result.tests().keySet().forEach(test -> tests.merge(test, result.of(test), Tally::moreTelling));
+        var brief = Sweep.withoutEvents(result);
+        result.tests().keySet().forEach(test -> tests.merge(test, brief.of(test), Tally::moreTelling));
         reachedSites.addAll(result.recording().sites().reached());
         delayedSites.addAll(result.recording().sites().delayed());
         strategies.merge(result.recording().sites().strategy(), new Outcomes(1, hasFailed(result) ? 1 : 0),

@@ -30,8 +30,12 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
 
     /** Returns a share that is not part of a budget. */
     public static TimeShare until(Deadline deadline) {
-        return new TimeShare(deadline, new Limits(false, () -> Deadline.NONE, Duration.ZERO), FirstSeeds.NONE,
-                new Variety(), Map.of());
+        return until(deadline, FirstSeeds.NONE, new Variety());
+    }
+
+    /** Does the same for a subject whose first seeds have run. */
+    public static TimeShare until(Deadline deadline, FirstSeeds first, Variety variety) {
+        return new TimeShare(deadline, new Limits(false, () -> Deadline.NONE, Duration.ZERO), first, variety, Map.of());
     }
 
     /** Returns the share of a search that spans all subjects. */
@@ -53,7 +57,7 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
     /** Returns whether a sweep with this deadline has no time for more seeds. After the first seeds, one more batch is always running already. */
     public boolean endsSweep(Deadline ofSweep, Tally soFar) {
         var needed = first.warmTime().multipliedBy(soFar.seeds() > first.runs().size() ? 2 : 1);
-        return ofSweep.remaining().compareTo(needed) <= 0;
+        return ofSweep.remaining().compareTo(needed) <= 0 || first.origin() != FirstSeeds.Origin.ALONE;
     }
 
     /** Returns the time that is set aside for replaying and shrinking a failure, given {@code detsim.explain}. */

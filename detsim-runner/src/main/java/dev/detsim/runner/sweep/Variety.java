@@ -90,6 +90,11 @@ public final class Variety {
         return newSeeds > 0;
     }
 
+    /** Returns what the runs have shown, after a semicolon; empty if they are too few to be compared. */
+    public String remark() {
+        return seeds < 2 || (level() == Level.INTERLEAVINGS && newSeeds < 2) ? "" : "; " + level();
+    }
+
     /** Returns the level so far; the highest one before the first seed. */
     public Level level() {
         if (seeds > 0 && !isConcurrent()) {

@@ -95,8 +95,8 @@ class ClosingTableTest {
         var grouped = row.in(Optional.of(new Group(new CommonCause(name + 1, name), hasReport)));
         Path directory = Files.createTempDirectory("rows");
         try {
-            SummaryRow.save(List.of(row, grouped), directory);
-            assertThat(SummaryRow.load(directory)).containsExactly(row, grouped);
+            RowsFile.create(directory).finish(List.of(row, grouped));
+            assertThat(RowsFile.load(directory)).containsExactly(row, grouped);
         } finally {
             Stream.of(requireNonNull(directory.toFile().listFiles())).forEach(File::delete);
             Files.delete(directory);

@@ -3,14 +3,22 @@ package dev.detsim.maven;
 import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.apache.maven.plugin.MojoFailureException;
 import org.apache.maven.plugin.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 /** The results of one goal in all modules of a build. Failing tests fail the build only after the last module, so that the table is complete. */
 final class BuildSummary {
@@ -23,6 +31,11 @@ final class BuildSummary {
     /** The lines of the ledger of {@code detsim.prove}. */
     private final List<String> proof;
     private final AtomicInteger modulesLeft;
+    private final boolean namesModules;
+    /** The rows of the executions that are running, as lines, by module. */
+    private final Map<String, Supplier<List<String>>> running;
+    /** The hook that prints the table if the build is stopped; null before it is added, and once the table has been printed. */
+    private final AtomicReference<@Nullable Thread> lastWords;
 
     BuildSummary(int modules) {
         this(new SharedState(), modules);
@@ -37,13 +50,52 @@ final class BuildSummary {
         omissions = state.get("omissions", CopyOnWriteArrayList::new);
         proof = state.get("proof", CopyOnWriteArrayList::new);
         modulesLeft = state.get("modules left", () -> new AtomicInteger(modules));
+        namesModules = modules > 1;
+        running = state.get("running", ConcurrentHashMap::new);
+        lastWords = state.get("last words", AtomicReference::new);
     }
 
     /** Adds the rows of an execution. Its failed tests fail the build, unless it has {@code testFailureIgnore}. */
-    void addRows(List<SummaryRow> more, boolean ignoresFailures) {
-        rows.addAll(more.stream().map(SummaryRow::line).toList());
+    void addRows(String module, List<SummaryRow> more, boolean ignoresFailures) {
+        rows.addAll(lines(module, more));
         more.stream().filter(row -> !ignoresFailures && row.section() == SummaryRow.Section.FAILED)
                 .map(SummaryRow::subject).forEach(failedTests::add);
+    }
+
+    private List<String> lines(String module, List<SummaryRow> own) {
+        return own.stream().map(row -> namesModules ? row.ofModule(module) : row).map(SummaryRow::line).toList();
+    }
+
+    /** Sets where the rows of a module's running execution come from. */
+    void watch(String module, Supplier<List<SummaryRow>> soFar) {
+        running.put(module, () -> lines(module, soFar.get()));
+    }
+
+    /** Prints the table so far if Maven's JVM exits before {@link #close}, as after Ctrl-C. Only the first call has an effect. */
+    void printIfStopped(Log log, Path file) {
+        var hook = new Thread(() -> {
+            var all = new ArrayList<>(rows);
+            running.values().forEach(soFar -> all.addAll(soFar.get()));
+            all.add(new SummaryRow(SummaryRow.Section.UNFINISHED, "", 0, "").line());
+            tableOf(all).publish(Optional.of(file)).forEach(log::info);
+        }, "detsim-last-words");
+        if (lastWords.compareAndSet(null, hook)) {
+            Runtime.getRuntime().addShutdownHook(hook);
+        }
+    }
+
+    /** Returns false if it is too late, because the hook prints the table. */
+    private boolean removeLastWords() {
+        try {
+            Optional.ofNullable(lastWords.getAndSet(null)).ifPresent(Runtime.getRuntime()::removeShutdownHook);
+            return true;
+        } catch (IllegalStateException shuttingDown) {
+            return false;
+        }
+    }
+
+    private static ClosingTable tableOf(List<String> lines) {
+        return new ClosingTable(lines.stream().map(SummaryRow::parse).toList());
     }
 
     int failedTests() {
@@ -79,15 +131,17 @@ final class BuildSummary {
     }
 
     /** Prints the table, and fails if tests have failed, or if a simulation {@code isRequired} and an execution or all tests had none. */
-    void close(Log log, boolean isRequired) throws MojoFailureException {
-        var table = new ClosingTable(rows.stream().map(SummaryRow::parse).toList());
-        table.lines().forEach(log::info);
+    void close(Log log, Optional<Path> file, boolean isRequired) throws MojoFailureException {
+        var table = tableOf(rows);
+        if (removeLastWords()) {
+            table.publish(file).forEach(log::info);
+        }
         warnings.forEach(log::warn);
         if (!failures.isEmpty()) {
             throw new MojoFailureException(String.join("\n", failures));
         }
         if (!failedTests.isEmpty()) {
-            throw new MojoFailureException("There are test failures: " + failedTests + ". The table above lists them.");
+            throw new MojoFailureException("There are test failures. The table above lists them.");
         }
         if (isRequired && !omissions.isEmpty()) {
             throw new MojoFailureException(

@@ -1,16 +1,21 @@
 package dev.detsim.maven;
 
+import dev.detsim.runner.summary.RowsFile;
 import dev.detsim.runner.summary.SummaryRow;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The files that one execution of Surefire or Failsafe writes: detsim's rows for the closing table, and that plugin's own reports. */
 final class ExecutionOutput {
@@ -33,12 +38,18 @@ final class ExecutionOutput {
     }
 
     List<SummaryRow> rows() throws IOException {
-        return SummaryRow.load(rows);
+        return RowsFile.load(rows);
+    }
+
+    /** Returns the time since detsim has last printed something in a test JVM; empty if it has not started in any. */
+    Optional<Duration> silence() {
+        return Stream.ofNullable(rows.toFile().listFiles()).flatMap(Stream::of).map(File::lastModified)
+                .max(Long::compare).map(latest -> Duration.ofMillis(System.currentTimeMillis() - latest));
     }
 
     /** Returns whether tests ran although detsim has saved no result. It saves a file in each test JVM, even if it has no rows. */
     boolean ranWithoutDetsim() throws IOException {
-        if (!files(rows).isEmpty()) {
+        if (files(rows).keySet().stream().anyMatch(RowsFile::isFinished)) {
             return false;
         }
         for (var report : files(reports).entrySet()) {

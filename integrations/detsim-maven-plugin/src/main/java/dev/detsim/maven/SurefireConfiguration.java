@@ -13,10 +13,11 @@ final class SurefireConfiguration {
     private SurefireConfiguration() {
     }
 
-    /** What the project says, but for what would lead out of the worlds: another JDK, and no JVM of its own. */
+    /** What the project says, but for what would lead out of the worlds: another JDK, and no JVM of its own. Progress and findings have to reach the console. */
     static Xpp3Dom of(Xpp3Dom own, String argLine, Map<String, String> properties, Expressions expressions)
             throws MojoExecutionException {
-        var ours = Dom.of("configuration", Dom.leaf("argLine", argLine), Dom.of("systemPropertyVariables", properties));
+        var ours = Dom.of("configuration", Dom.leaf("argLine", argLine), Dom.of("systemPropertyVariables", properties),
+                Dom.leaf("redirectTestOutputToFile", "false"));
         if (expressions.value(own, "forkCount", "forkCount").strip().matches("[0.]+C?")) {
             ours.addChild(Dom.leaf("forkCount", "1"));
         }

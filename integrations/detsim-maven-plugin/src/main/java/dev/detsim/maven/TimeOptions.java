@@ -40,6 +40,11 @@ record TimeOptions(MavenProject module, Properties given) {
                         .map(module.getBasedir().toPath()::resolve).anyMatch(TimeOptions::hasOption);
     }
 
+    /** Returns whether the command line or the environment has {@code detsim.progress}. */
+    boolean setsProgress() {
+        return options(given).get("detsim.progress").isPresent();
+    }
+
     /** Looks at the file that JUnit will read, which may be generated or in a jar. */
     boolean areOnClassPath() {
         var build = module.getBuild();
@@ -97,8 +102,12 @@ record TimeOptions(MavenProject module, Properties given) {
     }
 
     private static boolean hasOption(Map<?, ?> properties) {
+        return options(properties).needsOneJvm();
+    }
+
+    private static OptionValues options(Map<?, ?> properties) {
         var values = new HashMap<String, String>();
         OptionValues.texts(properties).forEach((name, value) -> values.put(name.replaceFirst("^env\\.", ""), value));
-        return new OptionValues(List.of(values)).needsOneJvm();
+        return new OptionValues(List.of(values));
     }
 }

@@ -1,9 +1,9 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.launch.PluginDaemon;
 import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.runner.launch.WorkLength;
+import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.upgrade.ProjectJvm;
 import dev.detsim.runner.upgrade.ServerModules;
@@ -45,8 +45,6 @@ import org.eclipse.aether.resolution.DependencyResolutionException;
  * before this goal. So it is the copy that is tested.
  */
 abstract class WorldsMojo extends AbstractMojo {
-    /** Lets modules pass that do not have a test that was asked for. */
-    private static final String IN_ALL_MODULES = "failIfNoSpecifiedTests=false";
 
     @Parameter(defaultValue = "${project}", readonly = true, required = true)
     private MavenProject project;
@@ -96,6 +94,9 @@ abstract class WorldsMojo extends AbstractMojo {
         var checks = new BuildChecks(session);
         checks.requireKnownOptions();
         int failedBefore = summary.failedTests();
+        var owner = execution.getSource() == MojoExecution.Source.CLI ? session.getTopLevelProject() : project;
+        var table = Path.of(owner.getBuild().getDirectory(), "detsim", ClosingTable.FILE);
+        summary.printIfStopped(getLog(), table);
         for (var runner : runners) {
             try {
                 test(runner, summary);
@@ -109,7 +110,7 @@ abstract class WorldsMojo extends AbstractMojo {
         if (summary.endModule()) {
             context().remove(execution.getGoal());
             checks.requireNamedTests(project);
-            summary.close(getLog(), !allowUnsimulated && !isDryRun() && !areTestsSkipped());
+            summary.close(getLog(), Optional.of(table), !allowUnsimulated && !isDryRun() && !areTestsSkipped());
             if (!isDryRun() && execution.getSource() == MojoExecution.Source.CLI) {
                 checks.requireProof(summary.proof());
             }
@@ -235,11 +236,13 @@ abstract class WorldsMojo extends AbstractMojo {
         try {
             var output = new ExecutionOutput(rows, runner.reports(project, run, expressions));
             Files.deleteIfExists(ledger());
-            try {
+            var running = new RunningExecution(summary, project.getArtifactId(), output, getLog(),
+                    !new TimeOptions(project, givenProperties()).setsProgress());
+            try (running) {
                 run(runner, run, path, rows);
             } finally {
                 summary.addProof(ProofLedger.take(ledger()));
-                summary.addRows(output.rows(), Boolean.parseBoolean(ignoresFailures));
+                summary.addRows(project.getArtifactId(), output.rows(), Boolean.parseBoolean(ignoresFailures));
             }
             if (output.ranWithoutDetsim()) {
                 summary.addOmission(project.getArtifactId(), runner.describe(run)
@@ -271,7 +274,7 @@ abstract class WorldsMojo extends AbstractMojo {
         var work = WorkLength.of(tested.getBasedir() + " " + runner.goal() + " " + run.id(), options);
         var argLine = ArgLine.tuned(upgrade.argLine(), session.getUserProperties(), environment,
                 work.flatMap(WorkLength::isCheaperWithC1));
-        var properties = properties(rows,
+        var properties = new TestProperties(session, execution, plugin, runners).of(goalProperties(rows),
                 !text(Dom.value(own, "promoteUserPropertiesToSystemProperties").orElse("")).equals("false"));
         properties.put(ProjectJvm.PROPERTY, announce(upgrade.own(), runner.prefix() + run.id()).toString());
         if (!expressions.value(given, "argLine", "argLine").contains("detsim-agent")) {
@@ -353,12 +356,8 @@ abstract class WorldsMojo extends AbstractMojo {
         }
     }
 
-    /** Surefire hands on what the user has given, and warns of what is given twice. */
-    private Map<String, String> properties(Path rows, boolean getsUserProperties) {
-        var properties = new TreeMap<String, String>();
-        properties.put("detsim.all", all);
-        properties.put(SummaryRow.DIRECTORY, rows.toString());
-        properties.put("detsim.command", command());
+    private Map<String, String> goalProperties(Path rows) {
+        var properties = new TreeMap<>(Map.of("detsim.all", all, SummaryRow.DIRECTORY, rows.toString()));
         // Only a goal on the command line sees all modules and executions. Otherwise each test JVM checks its own part.
         if (execution.getSource() == MojoExecution.Source.CLI) {
             properties.put(ProofLedger.PROPERTY, ledger().toString());
@@ -366,25 +365,7 @@ abstract class WorldsMojo extends AbstractMojo {
         if (isDryRun()) {
             properties.put("junit.platform.execution.dryRun.enabled", "true");
         }
-        var given = session.getRepositorySession().getUserProperties(); // as they were when Maven began
-        properties.put(UserProperties.PROPERTY, UserProperties.of("-D", given).encoded());
-        var user = session.getUserProperties();
-        if (getsUserProperties) {
-            properties.keySet().removeAll(user.keySet());
-        } else {
-            user.stringPropertyNames().stream().filter(name -> name.startsWith("detsim."))
-                    .forEach(name -> properties.put(name, user.getProperty(name)));
-        }
         return properties;
-    }
-
-    private String command() {
-        var goal = "%s:%s:%s".formatted(plugin.getGroupId(), plugin.getArtifactId(), execution.getGoal());
-        var modules = session.getProjects();
-        var settings = runners.stream().filter(runner -> modules.size() > 1
-                && modules.stream().anyMatch(module -> !runner.executions(module).isEmpty()))
-                .map(runner -> runner.prefix() + IN_ALL_MODULES).distinct().toList();
-        return Invocation.again(session.getRequest(), Path.of("").toAbsolutePath(), goal, settings);
     }
 
     private String agent() {

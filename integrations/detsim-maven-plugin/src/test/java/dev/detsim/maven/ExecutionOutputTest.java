@@ -2,6 +2,7 @@ package dev.detsim.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.summary.RowsFile;
 import dev.detsim.runner.summary.SummaryRow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,13 +37,13 @@ class ExecutionOutputTest {
         Files.writeString(reports.resolve("CartTest.txt"), report);
         assertThat(output.ranWithoutDetsim()).isEqualTo(hasTests);
 
-        SummaryRow.save(List.of(), rows);
+        RowsFile.create(rows).finish(List.of());
         assertThat(output.ranWithoutDetsim()).isFalse();
     }
 
     @Test
     void theRowsOfAnEarlierExecutionDoNotCount() throws IOException {
-        SummaryRow.save(List.of(new SummaryRow(SummaryRow.Section.SIMULATED, "", 1, "")), rows);
+        RowsFile.create(rows).finish(List.of(new SummaryRow(SummaryRow.Section.SIMULATED, "", 1, "")));
         var output = new ExecutionOutput(rows, reports.resolve("new"));
         Files.writeString(Files.createDirectory(reports.resolve("new")).resolve("CartTest.txt"), ONE_TEST);
 

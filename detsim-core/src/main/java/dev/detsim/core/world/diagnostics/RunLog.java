@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
 public final class RunLog {
     /** The trouble that the run shows. */
     public final SymptomLog symptoms;
+    /** The influence of the seed on the program. */
+    public final SeedReads seedReads;
     /** The nodes whose processes have ended. */
     public final DownNodes downNodes = new DownNodes();
 
@@ -56,6 +58,7 @@ public final class RunLog {
     /** Creates an empty record, with the kind of trace that the options need. */
     public RunLog(RunOptions options, Clock clock, Threads threads, EventLog events, FaultHistory faults) {
         symptoms = new SymptomLog(options.plan().settings(), clock, threads, faults, events::addSymptom);
+        seedReads = new SeedReads(options.survey().isPresent(), threads);
         seed = options.seed();
         this.clock = clock;
         this.threads = threads;

@@ -34,10 +34,12 @@ public final class TestLog {
         void testStarts(String id);
 
         /** Takes the failure of a test or container. */
-        void testFails(Throwable failure);
+        default void testFails(Throwable failure) {
+        }
 
         /** Notes the end of a test, before the teardown of its class. It may pause the running thread. */
-        void testEnds();
+        default void testEnds() {
+        }
     }
 
     /** Creates an empty log. */

@@ -12,60 +12,39 @@ import dev.detsim.core.process.RealMode;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.HandlingSurvey;
-import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
-import dev.detsim.core.world.diagnostics.TestLog;
 import dev.detsim.core.world.injection.CallErrors;
 import dev.detsim.core.world.injection.Effects;
 import dev.detsim.core.world.symptoms.SymptomLog;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the search of error handling. It lists the I/O calls of the main code, or injects the plan's error and judges what follows. */
-public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.Observer {
-    /** The files of the JVM and of the operating system. */
-    private static final Pattern SYSTEM_FILE = Pattern.compile(
-            "(/dev/|/proc/|/sys/|" + Pattern.quote(System.getProperty("java.home")) + ").*|.*\\.class");
-
-    private final Threads threads;
+public final class ErrorHandling extends CallListing implements SymptomLog.Observer {
     private final Clock clock;
     private final ErrorTiming timing;
     private final CallErrors errors;
     private final Optional<MainCallError> planned;
-    private final MainCode code;
-    private final MainCalls calls;
-    private final OperationTracker operations;
-    private final Delegations delegations;
     private final EffectComparison comparison;
     private final HandlingJudge judge;
     private @Nullable ErrorPath error;
-    private boolean isOver;
     private boolean isRepeated;
     private boolean hasTestEnded;
     private boolean hasMethodEnded;
-    /** Whether the latest read from a connection has data to return. */
-    private boolean hasData;
 
     private ErrorHandling(PlanSettings settings, Clock clock, Threads threads, Stepper stepper, Effects effects) {
-        this.threads = threads;
+        super(settings.get(PlanSettings.Option.MAIN).flatMap(MainNames::parse).orElse(new MainNames(List.of())), clock,
+                threads, Calls.NONE);
         this.clock = clock;
         errors = effects.errors;
         planned = settings.get(PlanSettings.Option.ERROR).flatMap(MainCallError::parse);
-        code = new MainCode(threads,
-                settings.get(PlanSettings.Option.MAIN).flatMap(MainNames::parse).orElse(new MainNames(List.of())));
-        calls = new MainCalls(code, clock);
         timing = new ErrorTiming(code, threads, clock, stepper, effects);
-        operations = new OperationTracker(code, clock);
         comparison = new EffectComparison(
                 settings.get(PlanSettings.Option.EFFECTS).flatMap(ExpectedEffects::parse).orElse(ExpectedEffects.NONE),
                 code, clock, timing, operations);
-        delegations = new Delegations(code, threads, operations);
         judge = new HandlingJudge(settings, code, threads, comparison);
     }
 
@@ -76,73 +55,27 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
                 .map(_ -> new ErrorHandling(settings, clock, threads, stepper, effects));
     }
 
-    /** Runs some work for the running thread in real mode, unless that thread does the JVM's own work. */
-    private <T> Optional<T> observe(Function<SimThread, Optional<T>> work) {
-        SimThread thread = threads.running();
-        if (isOver || thread == null || thread.dead || !thread.isObserved() || DetsimWorld.current() == null) {
-            return Optional.empty();
-        }
-        return RealMode.get(() -> work.apply(thread));
-    }
-
-    private void note(Consumer<SimThread> work) {
-        var _ = observe(thread -> {
-            work.accept(thread);
-            return Optional.empty();
-        });
-    }
-
-    /** Notes the class of the test. */
-    public void addTest(Class<?> type) {
-        note(_ -> code.addTest(type));
-    }
-
     @Override
-    public boolean hasCallErrors() {
-        return !isOver;
-    }
-
-    @Override
-    public boolean failsAnyCall() {
-        return true;
-    }
-
-    @Override
-    public Optional<CallError> errorOfFile(SystemCall call, String path) {
-        return errorOf(new IoCall(call, path, Peer.NONE));
-    }
-
-    @Override
-    public Optional<CallError> errorOfSocket(SystemCall call, String name, Peer peer) {
-        return errorOf(new IoCall(call, name, peer));
-    }
-
-    private Optional<CallError> errorOf(IoCall io) {
-        SystemCall call = io.call();
-        if (call.errors().isEmpty() || planned.filter(own -> !own.call().equals(call.word())).isPresent()
+    Optional<CallError> errorOf(IoCall io) {
+        if (planned.filter(own -> !own.call().equals(io.call().word())).isPresent()
                 || (isRepeated && errors.isEmpty())) {
             return Optional.empty();
         }
         boolean isBeforeError = error == null;
-        Optional<CallError> result = observe(thread -> {
-            boolean isOutgoing = io.peer().isServer();
-            var origin = delegations.of(thread, isOutgoing);
-            OwnStack stack = origin.stack();
-            // A client loses its reply only once that has arrived. An earlier reset would lose the request, as the error of its send does.
-            boolean isEarly = call == SystemCall.RECEIVE && !hasData && isOutgoing && stack.isInLibrary();
-            if (!thread.makesRoom() || !stack.isOfMain() || isEarly || SYSTEM_FILE.matcher(io.subject()).matches()) {
-                return Optional.empty();
-            } else if (planned.isEmpty()) {
-                calls.list(call, origin);
-                return Optional.empty();
-            }
-            return error == null ? first(io, origin) : later(error, thread, io, stack);
-        });
+        Optional<CallError> result = super.errorOf(io);
         Runnable debugger = threads.world().stop;
         if (isBeforeError && result.isPresent() && debugger != null) {
             debugger.run(); // With the time of the error as detsim.stopAt, the run stops inside the failing call.
         }
         return result;
+    }
+
+    @Override
+    Optional<CallError> take(IoCall io, Delegations.Origin origin) {
+        if (planned.isEmpty()) {
+            return super.take(io, origin);
+        }
+        return error == null ? first(io, origin) : later(error, origin.thread(), io, origin.stack());
     }
 
     private Optional<CallError> first(IoCall io, Delegations.Origin origin) {
@@ -218,16 +151,6 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
     }
 
     @Override
-    public void serves() {
-        note(operations::serves);
-    }
-
-    @Override
-    public void receives(boolean hasData) {
-        this.hasData = hasData;
-    }
-
-    @Override
     public void closed(Object handle) {
         DetsimMode.enterReal();
         try {
@@ -242,44 +165,27 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         note(thread -> judge.listeners.accepts(thread, listener, delegations.of(thread, false).stack()));
     }
 
-    /** Notes that a thread is created. */
+    @Override
     public void created(SimThread started) {
-        note(thread -> {
-            OwnStack stack = code.here();
-            delegations.starts(thread, stack, started);
-            if (error != null && stack.hasOnlyMain()) {
-                judge.exceptions.threadStarts(started, stack);
-            }
-        });
+        super.created(started);
+        if (error != null) {
+            note(_ -> Optional.of(code.here()).filter(OwnStack::hasOnlyMain)
+                    .ifPresent(stack -> judge.exceptions.threadStarts(started, stack)));
+        }
     }
 
-    /** Notes that a thread has become runnable. The waker is null unless a thread has done that. */
+    @Override
     @SuppressWarnings("ReferenceEquality")
     public void wakes(@Nullable SimThread waker, SimThread woken) {
         if (error != null && error.thread == woken) {
             judge.retries.woken();
         }
-        if (waker != null && waker == threads.running() && waker.process == woken.process) {
-            delegate(waker, () -> delegations.wakes(waker, code.here(), woken));
-        }
+        super.wakes(waker, woken);
     }
 
-    /** Notes that a thread has stopped running. */
-    public void stepped(SimThread thread) {
-        if (thread.linked && !thread.state.isReady()) {
-            delegate(thread, () -> delegations.blocks(thread));
-        }
-    }
-
-    private void delegate(SimThread thread, Runnable work) {
-        if (!isOver && !thread.dead && !(isRepeated && errors.isEmpty())) {
-            DetsimMode.enterReal();
-            try {
-                work.run();
-            } finally {
-                DetsimMode.exitReal();
-            }
-        }
+    @Override
+    boolean follows(SimThread thread) {
+        return super.follows(thread) && !(isRepeated && errors.isEmpty());
     }
 
     /** Notes that the running thread enters a handler of the program. */
@@ -308,11 +214,6 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
                 && (endsThread || code.here().main().isEmpty())) {
             judge.exceptions.ends(error, thrown, endsThread);
         }
-    }
-
-    @Override
-    public void testStarts(String id) {
-        note(_ -> calls.enter(id));
     }
 
     @Override
@@ -354,19 +255,14 @@ public final class ErrorHandling implements Calls, SymptomLog.Observer, TestLog.
         judge.bodyEnds();
     }
 
-    /** Judges the run. Call it before the processes are killed, with the run's failure or null. */
+    /** Also judges the run. */
+    @Override
     public void end(@Nullable Throwable failure) {
-        DetsimMode.enterReal();
-        try {
-            calls.enter("");
-            judge.end(failure, calls.frequent());
-            isOver = true;
-        } finally {
-            DetsimMode.exitReal();
-        }
+        super.end(failure);
+        RealMode.run(() -> judge.end(failure, calls.frequent()));
     }
 
-    /** Returns what the run has recorded. */
+    @Override
     public HandlingSurvey surveyed() {
         var sites = calls.sites(sample -> comparison.expectedAt(sample.step(), sample.nanos()));
         return new HandlingSurvey(sites, calls.costs(), judge.usual(), calls.outputs(),

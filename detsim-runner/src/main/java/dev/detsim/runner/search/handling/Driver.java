@@ -7,7 +7,6 @@ import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.plan.PlanSettings.Option;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
-import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.HandlingSurvey;
@@ -18,12 +17,9 @@ import dev.detsim.runner.plan.UndisturbedRun;
 import dev.detsim.runner.search.exhaustive.FaultSearch;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.sweep.Tally;
 import java.time.Duration;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -43,15 +39,11 @@ final class Driver {
     /** No run without an error is cut off before this time, because the first runs of a JVM also load the frameworks. */
     private final Deadline warmUp;
     private @Nullable Base base;
+    /** The calls of a class in its first seed. */
+    Optional<Listing> surveyed = Optional.empty();
 
-    /**
-     * The run without an error.
-     *
-     * @param passes whether it has ended, and nothing has failed
-    * @param cutOff the ID of the test at which the budget has ended it
-     */
-    record Base(Trial trial, RunOptions options, HandlingSurvey survey, long nanos, Duration realTime, boolean passes,
-            Optional<String> cutOff, boolean escapes, Map<String, Boolean> verdicts) {
+    /** The run without an error. */
+    record Base(Trial trial, RunOptions options, Listing listing, long nanos, boolean escapes) {
     }
 
     Driver(Subject owner, Subject subject, Runs runs, Function<Subject, Trial> trials, Deadline warmUp) {
@@ -75,22 +67,16 @@ final class Driver {
             long start = trial.around().clocks().nanos();
             RunResult raw = runs.probe(trial,
                     Overruns.limitedListing(options, runs.deadline(), warmUp.remaining(), subject.equals(owner)));
-            RunResult run = Overruns.withoutVerdict(raw);
-            base = new Base(trial, options, run.recording().evidence().handling(), run.nanos(),
-                    Duration.ofNanos(trial.around().clocks().nanos() - start), passes(run) && !isCutOff(run),
-                    isCutOff(run) ? Optional.of(lastTest(raw)) : Optional.empty(),
-                    run.counters().keySet().stream().anyMatch(name -> name.startsWith(CounterNames.ESCAPES)),
-                    verdicts(run));
+            base = new Base(trial, options, Listing.of(raw.recording().evidence().handling(), raw,
+                    Duration.ofNanos(trial.around().clocks().nanos() - start)), raw.nanos(),
+                    raw.counters().keySet().stream().anyMatch(name -> name.startsWith(CounterNames.ESCAPES)));
         }
         return base;
     }
 
-    private static boolean isCutOff(RunResult run) {
-        return run.counters().containsKey(CounterNames.CUT_OFF);
-    }
-
-    private static String lastTest(RunResult run) {
-        return run.tests().keySet().stream().reduce("", (_, last) -> last);
+    /** Returns the calls that a survey has listed, or else those of its own run. */
+    Listing listing() {
+        return surveyed.orElseGet(() -> base().listing);
     }
 
     /** Returns whether {@link #base} has been called. */
@@ -98,25 +84,10 @@ final class Driver {
         return base != null;
     }
 
-    private static boolean passes(RunResult run) {
-        return !Tally.hasFailed(run) && !run.tainted() && !verdicts(run).containsValue(false);
-    }
-
-    /** Returns whether each test or container has passed. A skipped one is left out. */
-    private static Map<String, Boolean> verdicts(RunResult run) {
-        var verdicts = new LinkedHashMap<String, Boolean>();
-        run.tests().forEach((id, test) -> {
-            if (test.failure().filter(StatedFailure::isAssumption).isEmpty()) {
-                verdicts.put(id, test.failure().isEmpty());
-            }
-        });
-        return verdicts;
-    }
-
     /** Returns its own calls at a stack; empty if it does not reach that stack, or cannot get errors. */
     Optional<HandlingSurvey.Site> site(long id) {
         Base own = base();
-        return own.survey.sites().stream().filter(site -> site.id() == id && own.passes && !own.escapes).findFirst();
+        return own.listing.calls().sites().stream().filter(site -> site.id() == id && own.listing.passes() && !own.escapes).findFirst();
     }
 
     /** Returns the plan of a case, given the text of its expected effects. */
@@ -124,7 +95,7 @@ final class Driver {
         Base own = base();
         RunPlan plan = own.options.plan();
         plan = plan.with(plan.settings().with(Option.ERROR, error.toString()).with(Option.EFFECTS, effects)
-                .with(Option.USUAL, String.join(",", own.survey.usual())));
+                .with(Option.USUAL, String.join(",", own.listing.calls().usual())));
         var limit = Collections.min(List.of(plan.timeLimit(), Duration.ofNanos(2 * own.nanos))).plus(EXTRA_TIME);
         return plan.limited(hasEffects(plan) ? limit.plus(TIME_TO_CATCH_UP) : limit);
     }
@@ -136,6 +107,6 @@ final class Driver {
     /** Runs such a plan. */
     RunResult run(RunPlan plan) {
         Base own = base();
-        return runs.probe(own.trial, Overruns.limitedCase(own.options.planned(plan), own.realTime, hasEffects(plan)));
+        return runs.probe(own.trial, Overruns.limitedCase(own.options.planned(plan), own.listing.time(), hasEffects(plan)));
     }
 }

@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +66,14 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
     private final Map<Gap, Set<String>> gaps = new TreeMap<>();
     private final Set<String> handlers = new TreeSet<>();
     private final Set<String> outputs = new TreeSet<>();
+    private final Set<Driver> seenAlone = new HashSet<>();
+    private boolean hasSurvey;
     private int cases;
     /** The cases that have left the agenda, and have not run. */
     private int dropped;
     private boolean isListing;
+    /** The real time at which the first case could start. */
+    private long casesStart;
     /** The end of the turn of the listing, or of the cases. */
     private @Nullable Deadline turn;
 
@@ -90,21 +95,32 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
     private record Ran(Driver driver, int calls, RunPlan plan, RunResult run) {
     }
 
-    /** Creates the search of some subjects. */
-    public HandlingSearch(Runs runs, List<Subject> subjects, Function<Subject, Trial> trials, Listener listener) {
+    /** Creates the search of some subjects. It runs those without an error that no survey has listed. */
+    public HandlingSearch(Runs runs, List<Subject> subjects, Function<Subject, Trial> trials, Listener listener,
+            Function<Subject, Optional<Listing>> survey) {
         this.runs = runs;
         this.trials = trials;
         this.listener = listener;
         Duration rest = runs.deadline().remaining().minus(WARM_UP);
         warmUp = runs.deadline().reserving(Collections.max(List.of(rest, runs.deadline().share(2))));
-        subjects.forEach(own -> unlisted.add(new Driver(own, own, runs, trials, warmUp)));
+        for (Subject own : subjects) {
+            var whole = new Driver(own, own, runs, trials, warmUp);
+            whole.surveyed = survey.apply(own);
+            unlisted.add(whole);
+            hasSurvey |= whole.surveyed.isPresent();
+        }
     }
 
     /** While classes are left to list, they and the cases get half of the remaining time in turn. */
     @Override
     public List<Case> offer(Share share) {
         if (turn == null) {
-            var _ = unlisted.getFirst().base(); // As any other search, it makes one run even if no time is left.
+            var surveyed = unlisted.stream().filter(whole -> whole.surveyed.isPresent()).toList();
+            surveyed.forEach(whole -> list(whole, Deadline.NONE, share).run());
+            if (surveyed.isEmpty()) {
+                var _ = unlisted.getFirst().base(); // As any other search, it makes one run even if no time is left.
+            }
+            casesStart = runs.trial().around().clocks().nanos();
         }
         if (turn == null || turn.isOver() || (isListing ? unlisted.isEmpty() : agenda.size() == 0)) {
             isListing = !unlisted.isEmpty() && (!isListing || agenda.size() == 0);
@@ -127,7 +143,7 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
             var ran = run(chosen);
             return () -> {
                 dropped--;
-                ran.ifPresent(own -> add(chosen, own));
+                ran.ifPresent(own -> add(chosen, own, share));
             };
         }).toList();
     }
@@ -167,9 +183,10 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
 
     private void addIfUnusable(Driver test) {
         var base = test.base();
-        if (base.cutOff().isPresent()) {
+        base.listing().calls().opaque().forEach(call -> addGap(Gap.OPAQUE, call));
+        if (base.listing().cutOff().isPresent()) {
             addGap(Gap.SLOW, test.subject.spoken());
-        } else if (base.escapes() || !base.passes()) {
+        } else if (base.escapes() || !base.listing().passes()) {
             Gap failure = passedInClass.contains(test) ? Gap.FAILS_ALONE : Gap.FAILS;
             addGap(base.escapes() ? Gap.ESCAPES : failure, test.subject.spoken());
         }
@@ -182,13 +199,13 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
     /** Runs a class without an error. A test that the end of its class's run has kept from starting runs alone. */
     private Runnable list(Driver whole, Deadline slice, Share share) {
         var parts = new LinkedHashMap<String, Driver>();
-        if (!whole.base().passes() || !whole.base().survey().sites().isEmpty()) {
+        if (!whole.listing().passes() || !whole.listing().calls().sites().isEmpty()) {
             var drivers = new HashMap<Subject, Driver>();
             whole.subject.singleTests().forEach((id, test) -> parts.put(id,
                     drivers.computeIfAbsent(test, _ -> new Driver(whole.owner, test, runs, trials, warmUp))));
         }
         parts.forEach((id, test) -> {
-            if (!whole.base().passes() && verdictOf(whole, id).isEmpty() && !isSlow(whole, id) && !slice.isOver()) {
+            if (!whole.listing().passes() && verdictOf(whole, id).isEmpty() && !isSlow(whole, id) && !slice.isOver()) {
                 var _ = test.base();
             }
         });
@@ -200,12 +217,12 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
 
     /** Returns whether a test has passed in the run of its class; empty if it has not ended there. */
     private static Optional<Boolean> verdictOf(Driver whole, String test) {
-        return whole.base().verdicts().entrySet().stream().filter(each -> isIn(each.getKey(), test))
+        return whole.listing().verdicts().entrySet().stream().filter(each -> isIn(each.getKey(), test))
                 .map(Map.Entry::getValue).reduce(Boolean::logicalAnd);
     }
 
     private static boolean isSlow(Driver whole, String test) {
-        return whole.base().cutOff().filter(last -> isIn(last, test)).isPresent();
+        return whole.listing().cutOff().filter(last -> isIn(last, test)).isPresent();
     }
 
     private static boolean isIn(String id, String test) {
@@ -213,7 +230,7 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
     }
 
     private void add(Driver whole, Map<String, Driver> parts, Share share) {
-        var survey = whole.base().survey();
+        var survey = whole.listing().calls();
         survey.sites().forEach(site -> stackOf(site, share).addClass(whole));
         addCoverage(survey);
         tests.addAll(parts.isEmpty() ? List.of(whole) : parts.values());
@@ -232,11 +249,11 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
                                 .anyMatch(ran -> ran.isEmpty() || TestIndex.areRelated(ran, id)))
                         .forEach(site -> stackOf(site, share).add(test, cost));
             } else if (test.hasRun()) {
-                var own = test.base().survey();
+                var own = test.listing().calls();
                 addCoverage(own);
                 own.sites().forEach(
                         site -> stackOf(site, share).add(test, own.costs().values().stream().mapToLong(n -> n).sum()));
-            } else if (!whole.base().passes()) {
+            } else if (!whole.listing().passes()) {
                 addGap(Gap.UNLISTED, test.subject.spoken());
             }
         });
@@ -267,7 +284,17 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
         });
     }
 
-    private void add(HandlingAgenda.Case chosen, Ran ran) {
+    /** A seed ends with its last test. The run before a case waits for background work, and can reach further places. */
+    private void addLateCalls(Driver test, Share share) {
+        if (hasSurvey && seenAlone.add(test)) {
+            var known = stacks.values().stream().map(CallStack::place).collect(Collectors.toSet());
+            var own = test.base().listing().calls();
+            own.sites().stream().filter(site -> !known.contains(new CallStack(site).place())).forEach(
+                    site -> stackOf(site, share).add(test, own.costs().values().stream().mapToLong(n -> n).sum()));
+        }
+    }
+
+    private void add(HandlingAgenda.Case chosen, Ran ran, Share share) {
         cases++;
         var injection = ran.run.recording().evidence().handling().injection().filter(_ -> !Tally.hasFailed(ran.run));
 
@@ -277,6 +304,7 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
             addUnjudged(chosen, ran);
         } else {
             agenda.addAfter(chosen, ran.calls, injection.get());
+            addLateCalls(ran.driver, share);
             tried.add(chosen.stack().site.id());
             injection.get().handlers()
                     .forEach(frame -> handlers.add(frame.getClassName() + ":" + frame.getLineNumber()));
@@ -317,10 +345,21 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
     @Override
     public String progress(int done) {
         int classes = unlisted.size() - (isListing ? done : 0);
-        return "%s, %s of %s tried, %s%s%s".formatted(Figures.count(cases, "case"), Figures.count(tried.size()),
+        return "%s, %s of %s tried, %s%s%s".formatted(Figures.count(cases + (isListing ? 0 : done), "case"), Figures.count(tried.size()),
                 Figures.count(stacks.size(), "call stack"), Figures.count(findings.size(), "finding"),
                 classes == 0 ? "" : ", " + Figures.count(classes) + " of the test classes left to list",
-                runs.deadline().isSet() ? ", about " + Progress.roughly(runs.deadline().remaining().toNanos()) + " left"
-                        : ". detsim.budget limits the time");
+                timeLeft(isListing ? 0 : done));
+    }
+
+    /** A case can add further ones to the agenda, so the time for those that are known is a lower bound. */
+    private String timeLeft(int done) {
+        long ran = cases + done;
+        long known = Math.min(agenda.size() + dropped - done, runs.trial().searches().limit() - ran);
+        long nanos = ran == 0 ? 0 : (runs.trial().around().clocks().nanos() - casesStart) / ran * known;
+        if (runs.deadline().isSet() && (ran == 0 || runs.deadline().remaining().toNanos() < nanos)) {
+            return ", about " + Progress.roughly(runs.deadline().remaining().toNanos()) + " left";
+        }
+        return (ran == 0 ? "" : ", at least " + Progress.roughly(nanos) + " left")
+                + (runs.deadline().isSet() ? "" : ". detsim.budget limits the time");
     }
 }

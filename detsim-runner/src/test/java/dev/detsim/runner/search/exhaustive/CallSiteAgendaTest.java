@@ -58,7 +58,7 @@ class CallSiteAgendaTest {
         var recording =
                 Recording.NONE.with(
                         new Evidence(List.of(), CutResult.NONE, survey, List.of(), List.of(), List.of(), List.of(),
-                                List.of(), HandlingSurvey.NONE));
+                                List.of(), HandlingSurvey.NONE, Optional.empty()));
         return new RunResult(0, Optional.empty(), 1, 1, 0, recording, new TreeMap<>(), List.of(), Map.of());
     }
 

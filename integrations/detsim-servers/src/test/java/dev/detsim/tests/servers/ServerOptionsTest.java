@@ -7,6 +7,7 @@ import static org.junit.platform.engine.TestExecutionResult.Status.SUCCESSFUL;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import dev.detsim.runner.summary.ClosingTable;
+import dev.detsim.runner.summary.RowsFile;
 import dev.detsim.runner.summary.SummaryRow;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ class ServerOptionsTest {
         Path corpus = Files.createDirectory(earlier.resolve("corpus"));
         build(Map.of(SummaryRow.DIRECTORY, table.toString()), List.of("baseline=" + baseline, "corpus=" + corpus),
                 "seeds=4");
-        List<String> entries = new ClosingTable(SummaryRow.load(table)).lines().stream()
+        List<String> entries = new ClosingTable(RowsFile.load(table)).lines().stream()
                 .filter(line -> line.contains(" :: id ")).map(String::strip).toList();
         assertThat(entries).hasSize(3);
         Files.write(baseline, entries.stream().filter(entry -> !entry.contains("lateSeed")).toList());

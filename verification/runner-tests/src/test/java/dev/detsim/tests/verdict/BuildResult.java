@@ -5,7 +5,7 @@ import static dev.detsim.tests.verdict.Verdict.NOT_SIMULATED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.summary.RowsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ record BuildResult(Path directory, int status, String console, List<String> juni
     static BuildResult read(Path directory, int status) throws IOException {
         return new BuildResult(directory, status, Files.readString(directory.resolve("console.txt")),
                 Files.readAllLines(directory.resolve("junit.txt")),
-                new ClosingTable(SummaryRow.load(directory.resolve("table"))).lines(),
+                new ClosingTable(RowsFile.load(directory.resolve("table"))).lines(),
                 Json.read(directory.resolve("report.json")));
     }
 

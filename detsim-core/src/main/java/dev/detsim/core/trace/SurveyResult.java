@@ -1,0 +1,12 @@
+package dev.detsim.core.trace;
+
+import java.util.Set;
+
+/**
+ * What a run has shown about the further seeds of its test.
+ *
+ * @param inputs     the ways in which the seed has influenced it
+ * @param setUpNanos the real time that it has spent in real mode. Most of that is class loading, which later runs do not repeat
+ */
+public record SurveyResult(Set<SeedInput> inputs, long setUpNanos) {
+}

@@ -1,0 +1,162 @@
+package dev.detsim.core.world.handling;
+
+import dev.detsim.core.driver.Calls;
+import dev.detsim.core.plan.ExpectedEffects;
+import dev.detsim.core.plan.MainNames;
+import dev.detsim.core.process.RealMode;
+import dev.detsim.core.time.Clock;
+import dev.detsim.core.trace.CallError;
+import dev.detsim.core.trace.HandlingSurvey;
+import dev.detsim.core.trace.SystemCall;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.TestLog;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Lists the I/O calls of the main code, also those that a library makes for it. This class only observes, so the run keeps its trace hash. */
+public sealed class CallListing implements Calls, TestLog.Observer permits ErrorHandling {
+    /** The files of the JVM and of the operating system. */
+    private static final Pattern SYSTEM_FILE = Pattern.compile(
+            "(/dev/|/proc/|/sys/|" + Pattern.quote(System.getProperty("java.home")) + ").*|.*\\.class");
+
+    final Threads threads;
+    final MainCode code;
+    final MainCalls calls;
+    final OperationTracker operations;
+    final Delegations delegations;
+    boolean isOver;
+    private final Calls faults;
+    /** Whether the latest read from a connection has data to return. */
+    private boolean hasData;
+
+    /** Creates a listing, which the drivers see in place of the run's {@code faults} on single calls. */
+    public CallListing(MainNames main, Clock clock, Threads threads, Calls faults) {
+        this.threads = threads;
+        this.faults = faults;
+        code = new MainCode(threads, main);
+        calls = new MainCalls(code, clock);
+        operations = new OperationTracker(code, clock);
+        delegations = new Delegations(code, threads, operations);
+    }
+
+    /** Runs some work for the running thread in real mode, unless that thread does the JVM's own work. */
+    final <T> Optional<T> observe(Function<SimThread, Optional<T>> work) {
+        SimThread thread = threads.running();
+        if (isOver || thread == null || thread.dead || !thread.isObserved() || DetsimWorld.current() == null) {
+            return Optional.empty();
+        }
+        return RealMode.get(() -> work.apply(thread));
+    }
+
+    final void note(Consumer<SimThread> work) {
+        var _ = observe(thread -> {
+            work.accept(thread);
+            return Optional.empty();
+        });
+    }
+
+    /** Notes the class of the test. */
+    public void addTest(Class<?> type) {
+        note(_ -> code.addTest(type));
+    }
+
+    @Override
+    public boolean hasCallErrors() {
+        return !isOver;
+    }
+
+    @Override
+    public boolean failsAnyCall() {
+        return true;
+    }
+
+    @Override
+    public void hitsLimit() {
+        faults.hitsLimit();
+    }
+
+    @Override
+    public Optional<CallError> errorOfFile(SystemCall call, String path) {
+        return errorOf(new IoCall(call, path, Peer.NONE));
+    }
+
+    @Override
+    public Optional<CallError> errorOfSocket(SystemCall call, String name, Peer peer) {
+        return errorOf(new IoCall(call, name, peer));
+    }
+
+    Optional<CallError> errorOf(IoCall io) {
+        return io.call().errors().isEmpty() ? Optional.empty() : observe(thread -> {
+            boolean isOutgoing = io.peer().isServer();
+            var origin = delegations.of(thread, isOutgoing);
+            OwnStack stack = origin.stack();
+            // A client loses its reply only once that has arrived. An earlier reset would lose the request, as the error of its send does.
+            boolean isEarly = io.call() == SystemCall.RECEIVE && !hasData && isOutgoing && stack.isInLibrary();
+            return !thread.makesRoom() || !stack.isOfMain() || isEarly || SYSTEM_FILE.matcher(io.subject()).matches()
+                    ? Optional.empty() : take(io, origin);
+        });
+    }
+
+    /** Takes a call that can get an error, and returns its error. It is called in real mode. */
+    Optional<CallError> take(IoCall io, Delegations.Origin origin) {
+        calls.list(io.call(), origin);
+        return Optional.empty();
+    }
+
+    @Override
+    public void serves() {
+        note(operations::serves);
+    }
+
+    @Override
+    public void receives(boolean hasData) {
+        this.hasData = hasData;
+    }
+
+    /** Notes that a thread is created. */
+    public void created(SimThread started) {
+        note(thread -> delegations.starts(thread, code.here(), started));
+    }
+
+    /** Notes that a thread has become runnable. The waker is null unless a thread has done that. */
+    @SuppressWarnings("ReferenceEquality")
+    public void wakes(@Nullable SimThread waker, SimThread woken) {
+        if (waker != null && waker == threads.running() && waker.process == woken.process && follows(waker)) {
+            RealMode.run(() -> delegations.wakes(waker, code.here(), woken));
+        }
+    }
+
+    /** Notes that a thread has stopped running. */
+    public void stepped(SimThread thread) {
+        if (thread.linked && !thread.state.isReady() && follows(thread)) {
+            RealMode.run(() -> delegations.blocks(thread));
+        }
+    }
+
+    /** Returns whether it still matters for which code a thread works. */
+    boolean follows(SimThread thread) {
+        return !isOver && !thread.dead;
+    }
+
+    @Override
+    public void testStarts(String id) {
+        note(_ -> calls.enter(id));
+    }
+
+    /** Ends the listing. Call it before the processes are killed, with the run's failure or null. */
+    public void end(@Nullable Throwable failure) {
+        RealMode.run(() -> calls.enter(""));
+        isOver = true;
+    }
+
+    /** Returns what the run has recorded. */
+    public HandlingSurvey surveyed() {
+        return new HandlingSurvey(calls.sites(_ -> ExpectedEffects.NONE), calls.costs(), List.of(), calls.outputs(),
+                List.of(), Optional.empty());
+    }
+}
