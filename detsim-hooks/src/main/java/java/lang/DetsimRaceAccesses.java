@@ -90,7 +90,7 @@ public final class DetsimRaceAccesses {
     /** The simulator's own calls of the JDK, for example for a hash code, must not be recorded in the middle of this. */
     private static void access(Object o, String memory, int key, String place, boolean writes, Object cached) {
         DetsimRaceClock me = o == null ? null : accessor();
-        if (me == null) {
+        if (me == null || me.thread.world.races.isAlone(me.thread)) {
             return;
         }
         DetsimRaceCall call = me.thread.call;
@@ -104,6 +104,7 @@ public final class DetsimRaceAccesses {
             cell.lastWrite.read(o, memory, me, place);
         }
         if (!cell.repeats(me, writes)) {
+            races.records(me);
             shadow.add(o, cell, new DetsimRaceAccess(me, place, writes, memory, null), cached);
         }
         me.thread.call = call;

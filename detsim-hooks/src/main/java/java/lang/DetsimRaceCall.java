@@ -82,6 +82,7 @@ final class DetsimRaceCall {
     DetsimRaceAccess access(DetsimRaceClock by, boolean writes) {
         DetsimRaceAccess access = writes ? write : read;
         if (access == null || !access.isCurrent(by) || access.publications != publications) {
+            by.thread.world.races.records(by);
             access = new DetsimRaceAccess(by, place, writes, null, this);
             write = writes ? access : write;
             read = writes ? read : access;

@@ -41,6 +41,8 @@ final class DetsimRaceTable {
     private DetsimShadowTable synchronizers = new DetsimShadowTable();
     /** The time of each thread. */
     private int[] newest = DetsimRaceClock.NOTHING;
+    /** The time of the latest recorded access of each thread. */
+    private int[] accessed = DetsimRaceClock.NOTHING;
     private int slots;
     private final int[] taskSlots = new int[TASK_SLOTS];
     private int tasks;
@@ -60,9 +62,19 @@ final class DetsimRaceTable {
         return Math.floorMod(draws.getAsLong(), STALE_READS) == 0;
     }
 
-    /** Returns whether a second thread has started. What the first one does until then happens before everything else. */
-    boolean isConcurrent() {
-        return slots > 1;
+    /**
+     * Returns whether a thread's accesses need no record. The only live thread cannot race with one that it starts later. Nor can it race with
+     * an earlier one, once it knows all recorded accesses. A stale read needs every write.
+     */
+    boolean isAlone(DetsimContinuation thread) {
+        DetsimRaceClock clock = thread.clock;
+        return draws == null && thread.world.liveThreads == 1
+                && (clock == null || (clock.task == null && clock.knows(accessed)));
+    }
+
+    /** Notes that an access of a thread or task is recorded. */
+    void records(DetsimRaceClock by) {
+        accessed[by.slot] = by.time;
     }
 
     /** The clock of a thread, or of the task that it runs, which knows all that is forgotten. */
@@ -99,6 +111,7 @@ final class DetsimRaceTable {
         int slot = slots++ & SLOTS - 1;
         if (slot >= newest.length) {
             newest = DetsimRaceClock.copy(newest, Math.max(16, slot * 2));
+            accessed = DetsimRaceClock.copy(accessed, newest.length);
         }
         return slot;
     }

@@ -24,7 +24,6 @@ public final class Threads {
     private @Nullable SimThread head;
     private @Nullable SimThread tail;
     private int next;
-    private int live;
     /** The number of the latest episode, or 0, and the number of threads that each node has started since it began. */
     private int episode;
     private final Map<String, Integer> startedInEpisode = new TreeMap<>();
@@ -169,7 +168,7 @@ public final class Threads {
             tail.next = t;
         }
         tail = t;
-        live++;
+        world.liveThreads++;
     }
 
     /** Takes a thread out of the list; true if it was in it. */
@@ -178,7 +177,7 @@ public final class Threads {
             return false;
         }
         t.linked = false;
-        live--;
+        world.liveThreads--;
         if (t.previous == null) {
             head = t.next;
         } else {
@@ -202,12 +201,12 @@ public final class Threads {
 
     /** How many threads are alive. */
     public int live() {
-        return live;
+        return world == null ? 0 : world.liveThreads;
     }
 
     /** The live threads now. */
     public List<SimThread> list() {
-        List<SimThread> all = new ArrayList<>(live);
+        List<SimThread> all = new ArrayList<>(live());
         forEach(all::add);
         return all;
     }

@@ -1,7 +1,6 @@
 package dev.detsim.core.world;
 
 import dev.detsim.core.process.Initializer;
-import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.SeedReads;
@@ -40,7 +39,7 @@ final class ProcessIdentifiers extends DetsimIdentifiers {
 
     @Override
     public long salt(long shared) {
-        seedReads.add(SeedInput.HASH_ORDER);
+        seedReads.addOrderOfSet();
         return initializer() == null ? processes.current().numbers().salt() : shared;
     }
 

@@ -148,7 +148,9 @@ final class SubjectRun {
                 var runs = new Runs(context, setup.trial(), search.check(), deadline)) {
             var coverage = search.run(runs);
             if (coverage.isIncomplete() && search.warnsIfIncomplete()
-                    && !runs.hasFailed()) {
+                    && !runs.hasFailed()
+                    && !(record.subject().isOrdinary() && coverage.status() == StopReason.OUT_OF_TIME
+                            && !search.isRequested())) {
                 setup.trial().warn(coverage.text());
             }
             return coverage;

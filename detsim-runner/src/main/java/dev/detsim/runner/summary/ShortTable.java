@@ -77,9 +77,15 @@ record ShortTable(ClosingTable table) {
 
     private String countIncomplete() {
         return Stream.concat(table.in(Section.INCOMPLETE).stream(), table.in(Section.OUT_OF_TIME).stream())
-                .collect(Collectors.groupingBy(SummaryRow::rank, TreeMap::new, Collectors.counting())).entrySet()
-                .stream().map(check -> String.format(Locale.ROOT, "%s (%,d)", check.getKey(), check.getValue()))
-                .collect(Collectors.joining(", "));
+                .collect(Collectors.groupingBy(SummaryRow::rank, TreeMap::new, Collectors.toList())).values().stream()
+                .map(ShortTable::countOfCheck).collect(Collectors.joining("; "));
+    }
+
+    /** The text of a row starts with its check and its status. The reason follows if all rows have the same. */
+    private static String countOfCheck(List<SummaryRow> rows) {
+        var texts = rows.stream().map(row -> row.text().replaceFirst("(?s) after \\d.*|\\. .*", "")).distinct().toList();
+        return String.format(Locale.ROOT, "%s (%,d)", texts.size() == 1 ? shortened(texts.get(0)) : rows.get(0).rank(),
+                rows.size());
     }
 
     private String countSeeds() {

@@ -5,6 +5,8 @@ import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,7 +28,8 @@ final class BuildSummary {
     private final List<String> rows;
     private final Set<String> failedTests;
     private final List<String> failures;
-    private final Set<String> warnings;
+    /** The modules that each warning concerns. */
+    private final Map<String, Set<String>> warnings;
     private final List<String> omissions;
     /** The lines of the ledger of {@code detsim.prove}. */
     private final List<String> proof;
@@ -46,7 +49,7 @@ final class BuildSummary {
         rows = state.get("rows", CopyOnWriteArrayList::new);
         failedTests = state.get("failed tests", ConcurrentSkipListSet::new);
         failures = state.get("failures", CopyOnWriteArrayList::new);
-        warnings = state.get("warnings", CopyOnWriteArraySet::new);
+        warnings = state.get("warnings", () -> Collections.synchronizedMap(new LinkedHashMap<>()));
         omissions = state.get("omissions", CopyOnWriteArrayList::new);
         proof = state.get("proof", CopyOnWriteArrayList::new);
         modulesLeft = state.get("modules left", () -> new AtomicInteger(modules));
@@ -116,7 +119,7 @@ final class BuildSummary {
 
     /** Notes a test or setting that the goal leaves out. It is printed after the table, where users look. */
     void addWarning(String module, String warning) {
-        warnings.add(module + ": " + warning);
+        warnings.computeIfAbsent(warning, key -> new CopyOnWriteArraySet<>()).add(module);
     }
 
     /** Notes an execution whose tests have not run at all, or have run without detsim. */
@@ -136,7 +139,7 @@ final class BuildSummary {
         if (removeLastWords()) {
             table.publish(file).forEach(log::info);
         }
-        warnings.forEach(log::warn);
+        warnings.forEach((warning, modules) -> log.warn(String.join(", ", modules) + ": " + warning));
         if (!failures.isEmpty()) {
             throw new MojoFailureException(String.join("\n", failures));
         }

@@ -56,6 +56,15 @@ public final class SeedReads {
         }
     }
 
+    /** Notes that the elements of {@code Set.of} or {@code Map.of} are listed. JUnit may do that with a test's arguments, but detsim does not. */
+    public void addOrderOfSet() {
+        if (isNew(SeedInput.HASH_ORDER) && !RealMode.get(() -> STACK.walk(frames -> frames
+                .map(StackFrame::getDeclaringClass).filter(type -> !isOfJdk(type)).map(Class::getName)
+                .dropWhile(name -> name.startsWith("dev.detsim.core.")).limit(1).allMatch(ProgramFrames::isDetsim)))) {
+            inputs.add(SeedInput.HASH_ORDER);
+        }
+    }
+
     /** Notes a new thread. JUnit's own threads only watch for timeouts, or run a test while the main thread waits. */
     public void addThread(SimThread thread) {
         if (isEnabled && main == null) {

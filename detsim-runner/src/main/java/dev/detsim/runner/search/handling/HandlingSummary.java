@@ -10,6 +10,7 @@ import dev.detsim.runner.plan.PlanFile;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.summary.SummaryRow;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -83,7 +84,9 @@ public final class HandlingSummary {
      */
     public List<String> lines(List<HandlingResults.Found> findings, Function<HandlingResults.Found, String> command) {
         var lines = new ArrayList<String>();
-        coverage().reason().ifPresent(
+        // The Maven plugin's table has the reasons of all modules.
+        coverage().reason().filter(_ -> !trial.subject().isOrdinary() || !results.seen().isEmpty()
+                || !trial.around().system().containsKey(SummaryRow.DIRECTORY)).ifPresent(
                 reason -> lines.add("detsim: warning: error handling was not searched completely: " + reason));
         unusedNames().forEach(name -> lines
                 .add(("detsim: warning: detsim.main has [%s], but the tests make no file or socket call in it:"
@@ -94,10 +97,12 @@ public final class HandlingSummary {
             findings.forEach(found -> lines.add("  %-7s  %s: %s".formatted(levelOf(found),
                     Location.brief(found.bug().details().place()), found.bug().details().oracle().headline())));
         }
-        lists.entrySet().stream().flatMap(HandlingSummary::brief).map("  "::concat).forEach(lines::add);
-        if (!results.seen().isEmpty() || !lists.isEmpty()) {
-            save(findings, command).ifPresent(file -> lines.add("  All findings and lists: " + file));
-        }
+        var file = results.seen().isEmpty() && lists.isEmpty() ? Optional.<Path>empty() : save(findings, command);
+        // A whole suite has long lists, whose headings say enough.
+        lists.entrySet().stream()
+                .flatMap(list -> file.isPresent() && list.getValue().size() > SHOWN ? Stream.of(list.getKey()) : brief(list))
+                .map("  "::concat).forEach(lines::add);
+        file.ifPresent(path -> lines.add("  All findings and lists: " + path));
         return lines.stream().map(Plain::text).toList();
     }
 

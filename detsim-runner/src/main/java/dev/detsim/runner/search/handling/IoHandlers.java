@@ -8,8 +8,11 @@ import java.lang.classfile.ClassModel;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
+import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
 import java.net.URI;
@@ -17,18 +20,16 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Lists the handlers of I/O errors in the class files of the main code. */
+/** Lists the handlers in the class files of the main code that an injected I/O error could reach. */
 final class IoHandlers {
-    private final ClassLoader loader;
-    private final Map<String, Boolean> types = new HashMap<>();
+    private final InjectedExceptions injected;
 
     IoHandlers(ClassLoader loader) {
-        this.loader = loader;
+        injected = new InjectedExceptions(loader);
     }
 
     /** Returns the first line of each {@code catch} of an {@link IOException} in a directory or jar, which is given as the path of its URL. */
@@ -49,11 +50,15 @@ final class IoHandlers {
     }
 
     private void add(ClassModel type, MethodModel method, CodeModel code, List<StackTraceElement> found) {
-        var starts = code.exceptionHandlers().stream()
-                .filter(entry -> entry.catchType().filter(caught -> isOfIo(caught.asInternalName())).isPresent())
-                .map(ExceptionCatch::handler).collect(Collectors.toSet());
         String source =
                 type.findAttribute(Attributes.sourceFile()).map(file -> file.sourceFile().stringValue()).orElse(null);
+        boolean isJava = source != null && source.endsWith(".java");
+        var starts = code.exceptionHandlers().stream()
+                .filter(entry -> entry.catchType().map(ClassEntry::asInternalName).filter(injected::canBeCaughtAs)
+                        .filter(caught -> !isJava || caught.equals("java/io/UncheckedIOException")
+                                || callsIn(entry, code).anyMatch(injected::canComeFrom))
+                        .isPresent())
+                .map(ExceptionCatch::handler).collect(Collectors.toSet());
         int line = -1;
         boolean isAtStart = false;
         for (var element : starts.isEmpty() ? List.<CodeElement>of() : code.elementList()) {
@@ -69,14 +74,14 @@ final class IoHandlers {
         }
     }
 
-    private boolean isOfIo(String internalName) {
-        return types.computeIfAbsent(internalName, _ -> {
-            try {
-                Class<?> type = Class.forName(internalName.replace('/', '.'), false, loader);
-                return IOException.class.isAssignableFrom(type) || type == UncheckedIOException.class;
-            } catch (ClassNotFoundException | LinkageError optionalDependency) {
-                return false;
-            }
-        });
+    /** Returns the calls in a {@code try} block. Only in Java do they have to declare what they throw. */
+    private static Stream<InvokeInstruction> callsIn(ExceptionCatch entry, CodeModel code) {
+        return code.elementStream().dropWhile(element -> !isAt(element, entry.tryStart()))
+                .takeWhile(element -> !isAt(element, entry.tryEnd())).filter(InvokeInstruction.class::isInstance)
+                .map(InvokeInstruction.class::cast);
+    }
+
+    private static boolean isAt(CodeElement element, Label label) {
+        return element instanceof LabelTarget target && target.label().equals(label);
     }
 }
