@@ -51,7 +51,25 @@ public final class DetsimPollingLoops {
         }
     }
 
-    /** Called at the start of a method or of the body of any loop. */
+    /** Called at the start of a method that the race detector would check. */
+    @ForceInline
+    public static void enters() {
+        works();
+        if (DetsimWorld.watchingWorlds != 0) {
+            noteEntry();
+        }
+    }
+
+    @DontInline
+    private static void noteEntry() {
+        DetsimContinuation thread = observed();
+        if (thread != null && thread.number != 0 && thread.world.isWatching) {
+            thread.world.hasCheckedCodeInOtherThread = true;
+            thread.world.watchOtherThreads(false);
+        }
+    }
+
+    /** Called at the start of another method, or of the body of any loop. */
     @ForceInline
     public static void works() {
         if (SAMPLING[0] != 0) {

@@ -17,6 +17,7 @@ import org.objectweb.asm.tree.MethodNode;
 public final class WorkCounters {
     private final InsnList code;
     private final boolean countsEntry;
+    private final String entryHook;
     private final Map<AbstractInsnNode, String> hooksByLabel = new LinkedHashMap<>();
 
     /** Finds the places in a method that has its scheduling points. {@code isCall} excludes the calls that only some JVMs add. */
@@ -25,6 +26,7 @@ public final class WorkCounters {
         // A hook in each method of each library would slow down all runs by a twentieth.
         countsEntry = level != AccessLevel.SHARED && level != AccessLevel.LIBRARY
                 && Stream.of(code.toArray()).anyMatch(isCall);
+        entryHook = level == AccessLevel.KEPT ? "works" : "enters";
         for (var loop : Loop.allOf(code)) {
             if (loop.body().stream().anyMatch(isCall)) {
                 hooksByLabel.put(loop.head(), "works");
@@ -45,7 +47,7 @@ public final class WorkCounters {
             code.insertBefore(first.getOpcode() == Opcodes.NEW ? first.getNext() : first, hook(name));
         });
         if (countsEntry) {
-            code.insert(hook("works"));
+            code.insert(hook(entryHook));
         }
     }
 

@@ -116,6 +116,7 @@ final class WorldRun {
             SharedOutput.end();
         }
         ended.setPlainPoints(false, false);
+        ended.watchOtherThreads(false);
         Unblocker.release();
     }
 

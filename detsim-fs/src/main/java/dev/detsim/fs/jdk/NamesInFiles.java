@@ -74,6 +74,11 @@ record NamesInFiles(HostTree tree, DriverContext world, Host host) implements Ho
     }
 
     @Override
+    public boolean hasExactNames() {
+        return tree.hasExactNames();
+    }
+
+    @Override
     public Comparator<String> order() {
         return tree.order();
     }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The file system of the machine that the simulation runs on, read in real mode. */
 public final class RealHostTree implements HostTree {
+    private static final boolean IS_LINUX = "Linux".equals(System.getProperty("os.name"));
+
     /** There is only one. */
     public RealHostTree() {
     }
@@ -34,6 +36,11 @@ public final class RealHostTree implements HostTree {
         } finally {
             DetsimMode.exitReal();
         }
+    }
+
+    @Override
+    public boolean hasExactNames() {
+        return IS_LINUX;
     }
 
     /** Sockets, pipes and devices are not seen: reading one would let something of the machine in. */

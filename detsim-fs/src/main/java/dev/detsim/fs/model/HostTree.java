@@ -20,6 +20,11 @@ public interface HostTree {
         return Comparator.naturalOrder();
     }
 
+    /** Returns whether {@link #look} finds a name only as {@link #list} spells it, so that a lookup needs no listing. */
+    default boolean hasExactNames() {
+        return false;
+    }
+
     /** A host without any file. */
     HostTree EMPTY = new HostTree() {
         @Override

@@ -46,7 +46,8 @@ final class Overlay {
 
         @Override
         public @Nullable Inode look(String name) {
-            boolean there = Arrays.binarySearch(sorted(), name, host.order()) >= 0 || unreadable;
+            boolean there = (sorted == null && host.hasExactNames())
+                    || Arrays.binarySearch(sorted(), name, host.order()) >= 0 || unreadable;
             return there ? inode(path.equals("/") ? path + name : path + "/" + name) : null;
         }
 

@@ -7,6 +7,7 @@ import dev.detsim.core.run.RewrittenClasses;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CauseChain;
 import dev.detsim.core.world.diagnostics.Causes;
+import dev.detsim.runner.launch.JvmTuning;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;
@@ -80,7 +81,7 @@ final class ChildMain {
     private void begin(Message.Settings settings) {
         // Without -javaagent, the agent has yet to read whether this JVM detects races.
         JvmCommand.handedOn(System.getProperties()).stream().filter(name -> !settings.properties().containsKey(name))
-                .filter(name -> !name.equals(Conditions.SEES_RACES_PROPERTY))
+                .filter(name -> !name.equals(JvmTuning.SEES_RACES))
                 .forEach(System::clearProperty);
         settings.properties().forEach((name, value) -> {
             if (!value.equals(System.getProperty(name))) {

@@ -18,8 +18,6 @@ import java.util.stream.Stream;
  * @param overrides the exception: differences that do matter, since a plan asks for them
  */
 public record Conditions(String name, List<String> arguments, Use use, Overrides overrides) {
-    /** The system property that makes the agent instrument memory accesses, for race detection and stale reads. */
-    public static final String SEES_RACES_PROPERTY = JvmTuning.SEES_RACES;
     /** As this JVM was started, to see how a seed runs in it. */
     public static final Conditions SAME =
             new Conditions("a fresh JVM", List.of(), new Use(false, false, Integer.MAX_VALUE));
@@ -32,7 +30,7 @@ public record Conditions(String name, List<String> arguments, Use use, Overrides
 
     /** As this JVM was started, with classes that tell what orders threads: too slow for all seeds. */
     public static final Conditions SEES_RACES = new Conditions("a JVM with data race detection",
-            List.of("-D" + SEES_RACES_PROPERTY + "=true"), new Use(false, false, Integer.MAX_VALUE));
+            List.of("-D" + JvmTuning.SEES_RACES + "=true"), new Use(false, false, Integer.MAX_VALUE));
 
     /** The same for a few short runs, as C2 pays only after some sixty worlds. */
     public static final Conditions SEES_RACES_SOON = new Conditions(SEES_RACES.name,

@@ -11,6 +11,7 @@ import dev.detsim.runner.jvm.AssertionStatus;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.launch.JvmTuning;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.Settings;
@@ -111,7 +112,7 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
         var assertions = AssertionStatus.of(subject.type().getClassLoader()).toString();
         var properties = new TreeMap<>(JvmOptions.missingProperties(planned, System.getProperties()));
         if (plan.each().races().canFailARun() && !around.seesRaces()) {
-            properties.put(Conditions.SEES_RACES_PROPERTY, "true");
+            properties.put(JvmTuning.SEES_RACES, "true");
         }
         return conditions.with(new Conditions.Overrides(properties,
                 planned.get(PlanSettings.Option.ASSERTIONS).filter(status -> !status.equals(assertions))));

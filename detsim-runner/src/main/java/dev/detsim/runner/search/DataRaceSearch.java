@@ -64,7 +64,7 @@ public final class DataRaceSearch implements Search {
         if (isRequested || time.first().runs().isEmpty()) {
             return usual;
         }
-        return !time.variety().isConcurrent() ? Duration.ZERO
+        return !time.variety().isConcurrent() || time.first().sharesNoData() ? Duration.ZERO
                 : Collections.min(List.of(usual, time.first().detectorTime().plus(share.dividedBy(MARGIN_DIVISOR))));
     }
 
@@ -73,9 +73,9 @@ public final class DataRaceSearch implements Search {
         var sweep = seeds.swept().orElseThrow();
         var time = runs.context().time();
         boolean isHere = runs.trial().detectsRacesHere();
-        // A data race needs two threads of the program.
+        // A data race needs two threads that run checked code.
         boolean isAlone = !time.variety().isConcurrent()
-                || (time.first().startsNoThread() && choice.takesOnlyFirst(sweep.trial().plan().seeds().count()));
+                || (time.first().sharesNoData() && choice.takesOnlyFirst(sweep.trial().plan().seeds().count()));
         if (!isRequested && (isAlone || runs.isOver())) {
             return runs.coverage();
         } else if (!isRequested && ((!isHere && !time.allowsNewJvm(time.limits().overrun().get()))

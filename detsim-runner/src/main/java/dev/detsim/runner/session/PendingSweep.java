@@ -184,7 +184,7 @@ final class PendingSweep implements TimeBudget.Claim {
     private Duration timeAfterSeeds(Trial own) {
         if (first.runs().stream().anyMatch(Tally::hasFailed)) {
             return TimeShare.ofReport(own.settings().execution().explain());
-        } else if (!variety.isConcurrent() || own.races().mode() == RaceRules.Mode.OFF || first.startsNoThread()
+        } else if (!variety.isConcurrent() || own.races().mode() == RaceRules.Mode.OFF || first.sharesNoData()
                 || first.origin() == FirstSeeds.Origin.BORROWED) {
             return Duration.ZERO;
         }

@@ -53,6 +53,11 @@ public record FirstSeeds(List<RunResult> runs, List<SweepResult.Cost> batches, O
         return survey().filter(survey -> survey.inputs().isEmpty()).isPresent() && Sweep.hasEndedWell(runs.getFirst());
     }
 
+    /** Returns whether a survey has shown that the first seed can have no data race that the detector would find. */
+    public boolean sharesNoData() {
+        return survey().filter(survey -> !survey.mayShareData()).isPresent();
+    }
+
     /** Returns whether a survey has shown that only JUnit starts threads in the first seed, if anything does. */
     public boolean startsNoThread() {
         return survey().filter(survey -> !survey.inputs().contains(SeedInput.THREADS)).isPresent();

@@ -95,16 +95,23 @@ final class Launch implements Action<Task> {
     }
 
     private void start(Test test, File agent) {
+        boolean hasOwnAgent = test.getAllJvmArgs().stream().anyMatch(each -> each.matches("-javaagent:.*detsim-agent.*"));
         // On an older JDK, the engine starts a child JVM with the agent.
         if (test.getJavaLauncher().get().getMetadata().getLanguageVersion().canCompileOrRun(DetsimPlugin.JDK)) {
             test.jvmArgs("-javaagent:" + agent);
         }
         var tuning = tuning(test);
         test.jvmArgs(tuning);
-        test.systemProperty("dev.detsim.launch.added", "agent " + String.join(" ", tuning));
+        if (!hasOwnAgent) {
+            test.systemProperty("dev.detsim.launch.added", "agent " + String.join(" ", tuning));
+        }
         test.getSystemProperties().putIfAbsent("detsim.command", command);
         test.systemProperty(UserProperties.PROPERTY, commandLine.userProperties().encoded());
         TestConsole.prepare(test);
+        if (test.getName().equals(WorldsTest.NAME) && !properties.get().containsKey("detsim.progress")
+                && !variables.get().containsKey("DETSIM_PROGRESS")) {
+            TestHeartbeat.watch(test);
+        }
         test.systemProperties(properties.get());
         test.systemProperty("dev.detsim.gradle.results", test.getBinaryResultsDirectory().get().getAsFile().getPath());
         var environment = new HashMap<>(test.getEnvironment());

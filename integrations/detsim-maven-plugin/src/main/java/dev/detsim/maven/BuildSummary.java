@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The results of one goal in all modules of a build. Failing tests fail the build only after the last module, so that the table is complete. */
 final class BuildSummary {
+    private static final int MOST_NAMED = 5;
+
     /** The rows, as lines. */
     private final List<String> rows;
     private final Set<String> failedTests;
@@ -144,7 +146,9 @@ final class BuildSummary {
             throw new MojoFailureException(String.join("\n", failures));
         }
         if (!failedTests.isEmpty()) {
-            throw new MojoFailureException("There are test failures. The table above lists them.");
+            throw new MojoFailureException("There are test failures: "
+                    + failedTests.stream().limit(MOST_NAMED).toList()
+                    + (failedTests.size() > MOST_NAMED ? " and more" : "") + ". The table above lists them.");
         }
         if (isRequired && !omissions.isEmpty()) {
             throw new MojoFailureException(

@@ -49,18 +49,19 @@ public final class SeedReads {
         }
     }
 
-    /** Notes that an object gets its identity hash code. The program could later read that code without a hook, if it has the object. */
+    /**
+     * Notes that an object gets its identity hash code. The program could later read that code without a hook, if it has the object.
+     * It never gets JUnit's objects, or the streams that the JDK tracks while JUnit reads a jar.
+     */
     public void addHash(Class<?> type) {
-        if (isNew(SeedInput.HASH_ORDER) && RealMode.get(() -> !isOfJUnit(type) || hasProgramOnStack())) {
+        if (isNew(SeedInput.HASH_ORDER) && RealMode.get(() -> (isVisible(type) && !isCalledByDetsim()) || hasProgramOnStack())) {
             inputs.add(SeedInput.HASH_ORDER);
         }
     }
 
     /** Notes that the elements of {@code Set.of} or {@code Map.of} are listed. JUnit may do that with a test's arguments, but detsim does not. */
     public void addOrderOfSet() {
-        if (isNew(SeedInput.HASH_ORDER) && !RealMode.get(() -> STACK.walk(frames -> frames
-                .map(StackFrame::getDeclaringClass).filter(type -> !isOfJdk(type)).map(Class::getName)
-                .dropWhile(name -> name.startsWith("dev.detsim.core.")).limit(1).allMatch(ProgramFrames::isDetsim)))) {
+        if (isNew(SeedInput.HASH_ORDER) && RealMode.get(() -> !isCalledByDetsim() || hasProgramOnStack())) {
             inputs.add(SeedInput.HASH_ORDER);
         }
     }
@@ -72,6 +73,7 @@ public final class SeedReads {
             localRandom = DetsimRandom.stateOf(thread.vehicle());
         } else if (isEnabled) {
             inputs.add(SeedInput.CLOCK);
+            threads.world().watchOtherThreads(!threads.world().hasCheckedCodeInOtherThread);
             if (!inputs.contains(SeedInput.THREADS) && RealMode.get(SeedReads::hasProgramOnStack)) {
                 inputs.add(SeedInput.THREADS);
             }
@@ -82,6 +84,17 @@ public final class SeedReads {
     private boolean isNew(SeedInput input) {
         return isEnabled && !inputs.contains(input)
                 && !(threads.running() instanceof SimThread running && running.initializer() != null);
+    }
+
+    private static boolean isVisible(Class<?> type) {
+        return isOfJdk(type) ? !AutoCloseable.class.isAssignableFrom(type) : !isOfJUnit(type);
+    }
+
+    /** Returns whether the innermost caller outside the JDK and the simulator is detsim's engine. */
+    private static boolean isCalledByDetsim() {
+        return STACK.walk(frames -> frames.map(StackFrame::getDeclaringClass).filter(type -> !isOfJdk(type))
+                .map(Class::getName).dropWhile(name -> name.startsWith("dev.detsim.core.")).limit(1)
+                .allMatch(ProgramFrames::isDetsim));
     }
 
     private static boolean hasProgramOnStack() {
@@ -107,7 +120,11 @@ public final class SeedReads {
         if (main != null && DetsimRandom.stateOf(main.vehicle()) != localRandom) {
             inputs.add(SeedInput.RANDOM);
         }
-        return isEnabled ? Optional.of(new SurveyResult(EnumSet.copyOf(inputs), threads.world().realModeNanos))
-                : Optional.empty();
+        if (!isEnabled) {
+            return Optional.empty();
+        }
+        boolean mayShareData = inputs.contains(SeedInput.THREADS)
+                && (threads.world().hasCheckedCodeInOtherThread || DetsimAccessPoints.level.equals("off"));
+        return Optional.of(new SurveyResult(EnumSet.copyOf(inputs), mayShareData, threads.world().realModeNanos));
     }
 }
