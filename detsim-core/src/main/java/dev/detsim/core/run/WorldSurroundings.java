@@ -109,8 +109,11 @@ final class WorldSurroundings extends Surroundings {
 
     @Override
     protected String where() {
-        World world = world();
-        return world == null ? "" : world.log.position();
+        if (world() instanceof World world) {
+            world.log.seedReads.add(SeedInput.RANDOM);
+            return world.log.position();
+        }
+        return "";
     }
 
     /** That of the calling carrier, in real mode as well. */

@@ -6,7 +6,7 @@ public enum SeedInput {
     THREADS,
     /** It has read a clock or the time of a new file, or a test framework has set a timer. */
     CLOCK,
-    /** It has used a random number. */
+    /** It has used a random number, or the number of its seed. */
     RANDOM,
     /** It has used an identity hash code, or the order of {@code Set.of} or {@code Map.of}. */
     HASH_ORDER,

@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -12,12 +13,13 @@ import java.util.Properties;
 import java.util.UUID;
 
 /**
- * The file through which one test run hands its rows to the Maven plugin. Until the run ends, the file has the rows so far, and its time is
- * that of the latest output.
+ * The file through which one test run hands its rows to the Maven plugin. Until the run ends, the file has the rows so far. A second
+ * file has the time of the latest output.
  */
 public final class RowsFile {
     private static final String UNFINISHED = ".part";
     private static final String FINISHED = ".txt";
+    private static final String OUTPUT = "output";
 
     private final Path part;
 
@@ -48,9 +50,15 @@ public final class RowsFile {
                 StandardCopyOption.ATOMIC_MOVE));
     }
 
-    /** Notes that the run has printed something. A file that is gone needs no such note. */
+    /** Notes that the run has printed something. */
     public void touch() {
-        boolean unused = part.toFile().setLastModified(System.currentTimeMillis());
+        access(() -> Files.write(part.resolveSibling(OUTPUT), new byte[1]));
+    }
+
+    /** Returns the time since any test run in a directory has printed something; empty if none has. */
+    public static Optional<Duration> silence(Path directory) {
+        return Optional.of(directory.resolve(OUTPUT).toFile().lastModified()).filter(time -> time > 0)
+                .map(time -> Duration.ofMillis(System.currentTimeMillis() - time));
     }
 
     /** Saves the final rows. */

@@ -9,9 +9,12 @@ import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.SweepResult;
 import dev.detsim.runner.sweep.Variety;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class TimeBudgetTest {
@@ -102,9 +105,31 @@ class TimeBudgetTest {
         budget.spend(a, 2, time -> {
             assertThat(time.first().batches()).hasSize(1);
             assertThat(time.deadline().isOver()).isTrue();
-            assertThat(time.limits().overrun().get().remaining()).hasMillis(2250);
+            assertThat(time.limits().overrun().get().remaining()).hasMillis(1500);
             seconds.addAndGet(2);
         });
-        budget.spend(b, 1, time -> assertThat(time.limits().overrun().get().remaining()).hasMillis(2500));
+        budget.spend(b, 1, time -> assertThat(time.limits().overrun().get().remaining()).hasMillis(1000));
+    }
+
+    @Test
+    void aSlowSurveyLeavesHalfOfTheBudget() {
+        budget.addSurveyed(Map.of(a, new FakeClaim(0, 1000)), Duration.ofMinutes(5), 0);
+        assertThat(budget.unspent()).hasSeconds(15);
+    }
+
+    @Test
+    void aCheapClassGetsAllItsSeedsBesideManyCostlyOnes() {
+        var claims = new HashMap<Subject, TimeBudget.Claim>(Map.of(a, new FakeClaim(0, 4)));
+        IntStream.range(0, 100)
+                .forEach(index -> claims.put(Named.of(TimeBudgetTest.class, "costly" + index), new FakeClaim(0, 1000)));
+        budget.addSurveyed(claims, Duration.ZERO, 1e12);
+        budget.spend(a, claims.size(), time -> assertThat(time.deadline().remaining()).hasSeconds(8));
+    }
+
+    @Test
+    void theSearchGetsWhatTheSeedsLeave() {
+        budget.addSurveyed(Map.of(a, new FakeClaim(0, 3)), Duration.ofSeconds(2), 1e12);
+        budget.spend(a, 1, _ -> seconds.addAndGet(3));
+        budget.spendOnSearch(deadline -> assertThat(deadline.remaining()).hasSeconds(25));
     }
 }

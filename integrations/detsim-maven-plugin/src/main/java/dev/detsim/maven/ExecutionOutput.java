@@ -2,7 +2,6 @@ package dev.detsim.maven;
 
 import dev.detsim.runner.summary.RowsFile;
 import dev.detsim.runner.summary.SummaryRow;
-import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** The files that one execution of Surefire or Failsafe writes: detsim's rows for the closing table, and that plugin's own reports. */
 final class ExecutionOutput {
@@ -41,10 +39,9 @@ final class ExecutionOutput {
         return RowsFile.load(rows);
     }
 
-    /** Returns the time since detsim has last printed something in a test JVM; empty if it has not started in any. */
+    /** Returns the time since detsim has last printed something in a test JVM; empty if it has printed nothing. */
     Optional<Duration> silence() {
-        return Stream.ofNullable(rows.toFile().listFiles()).flatMap(Stream::of).map(File::lastModified)
-                .max(Long::compare).map(latest -> Duration.ofMillis(System.currentTimeMillis() - latest));
+        return RowsFile.silence(rows);
     }
 
     /** Returns whether tests ran although detsim has saved no result. It saves a file in each test JVM, even if it has no rows. */

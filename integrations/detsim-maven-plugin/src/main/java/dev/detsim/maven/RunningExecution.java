@@ -24,7 +24,7 @@ final class RunningExecution implements AutoCloseable {
                 : Optional.of(new Heartbeat(Heartbeat.USUAL_PERIOD,
                         () -> output.silence().orElse(Heartbeat.USUAL_PERIOD),
                         time -> log.info("detsim: %s: %s (%d s)".formatted(module,
-                                output.silence().isEmpty() ? "the test JVM is starting and finding the tests"
+                                output.silence().isEmpty() ? "the tests are starting"
                                         : "the tests are still running",
                                 time.toSeconds()))));
     }

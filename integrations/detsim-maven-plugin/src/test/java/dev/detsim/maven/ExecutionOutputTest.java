@@ -42,6 +42,18 @@ class ExecutionOutputTest {
     }
 
     @Test
+    void onlyOutputEndsASilence() throws IOException {
+        var output = new ExecutionOutput(rows, reports);
+        var file = RowsFile.create(rows);
+        file.saveSoFar(List.of());
+        assertThat(output.silence()).isEmpty();
+
+        file.touch();
+        assertThat(output.silence()).isPresent();
+        assertThat(output.rows()).isEmpty();
+    }
+
+    @Test
     void theRowsOfAnEarlierExecutionDoNotCount() throws IOException {
         RowsFile.create(rows).finish(List.of(new SummaryRow(SummaryRow.Section.SIMULATED, "", 1, "")));
         var output = new ExecutionOutput(rows, reports.resolve("new"));

@@ -1,7 +1,7 @@
 /**
  * The search of error handling, which uses existing tests to drive the main code into its handlers of I/O errors.
  *
- * <p>Each class runs once without an error, and lists the call stacks of its tests. Each stack is then driven by its cheapest test that also
+ * <p>The first seed of each class lists the call stacks of its tests. Each stack is then driven by its cheapest test that also
  * passes alone. The places in the main code take turns, so each gets one case before any gets a second. At a place, the first error of each
  * stack comes first, then its other errors and later calls. An error also gets a lasting case if the program has repeated its call. If the
  * program has absorbed an error of a file and the test has passed, further tests try that stack, because a stricter one may notice the damage.

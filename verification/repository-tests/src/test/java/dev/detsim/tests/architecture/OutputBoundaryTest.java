@@ -20,10 +20,10 @@ class OutputBoundaryTest {
             + "|java\\.nio\\.channels\\.FileChannel\\.write|java\\.io\\.(FileOutputStream|FileWriter|RandomAccessFile)\\.<init>");
 
     /** They mask, or get text from {@code Plain}, {@code Json}, {@code MaskedOutput}, an event format or {@code Codec.masked}. */
-    private static final List<String> MASKED = List.of("EventFile", "FailureFiles", "FailureReport", "GradleWorker",
-            "OrderTest", "OutputFile", "ReplayScripts", "ReportFile", "Results", "RunFiles", "SearchFiles",
+    private static final List<String> MASKED = List.of("ClosingTable", "EventFile", "FailureFiles", "FailureReport", "GradleWorker",
+            "OrderTest", "OutputFile", "ReplayScripts", "ReportFile", "Results", "RowsFile", "RunFiles", "SearchFiles",
             "SharedOutput",
-            "SummaryRow", "Surroundings", "TraceViewer", "UnitWriter");
+            "Surroundings", "TraceViewer", "UnitWriter");
     /** Only the stated failure of a plan quotes the program, and {@code StatedFailure} masks it. */
     private static final List<String> PLANS = List.of("Corpus", "KeptPlan", "PlanFile", "WorldRun");
     /** They print detsim's own words, or results that another class has masked. */

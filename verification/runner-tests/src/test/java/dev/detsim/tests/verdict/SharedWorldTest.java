@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.detsim.tests.jvm.AnotherJvm;
 import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Path;
 import java.util.List;
@@ -114,7 +115,7 @@ class SharedWorldTest {
     static final class StartsAProcess extends Sample {
         @Test
         void startsAProcess() throws Exception {
-            assertEquals(0, new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+            assertEquals(0, new ProcessBuilder(AnotherJvm.tool("java"),
                     "--version").redirectOutput(ProcessBuilder.Redirect.DISCARD).start().waitFor());
         }
     }

@@ -63,6 +63,11 @@ final class SurveySamples {
         }
 
         @Test
+        void numberOfTheSeed() {
+            assertFalse(Detsim.where().startsWith("7 "));
+        }
+
+        @Test
         void date() {
             assertTrue(System.currentTimeMillis() < Long.getLong("verdict.latest"));
         }

@@ -43,7 +43,7 @@ class SurveyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"randomNumber", "threadLocalRandom", "uuid", "randomDevice", "buggify", "date", "uptime",
+    @ValueSource(strings = {"randomNumber", "threadLocalRandom", "uuid", "randomDevice", "buggify", "numberOfTheSeed", "date", "uptime",
             "identityHashOrder", "orderOfSet", "processors", "orderOfDirectory", "threadThatStartsLate"})
     void anyInputFromTheSeedGetsAllSeeds(String test) throws Exception {
         // Most seeds start at the time of the build, and a few in the months after it.
