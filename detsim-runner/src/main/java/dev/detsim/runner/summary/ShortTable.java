@@ -35,8 +35,8 @@ record ShortTable(ClosingTable table) {
         rest.add("Whole table: " + file);
         var lines = new ArrayList<>(List.of(table.headline()));
         lines.addAll(findings(SCREEN - 1 - rest.size()));
-        lines.addAll(table.baselineAdvice());
         lines.addAll(rest);
+        lines.addAll(table.baselineAdvice());
         return lines;
     }
 

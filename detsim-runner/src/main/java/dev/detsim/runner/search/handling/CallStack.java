@@ -47,6 +47,12 @@ final class CallStack {
         return cheapest;
     }
 
+    /** Returns whether it has proved to need the schedule of a seed, which no case has. */
+    synchronized boolean isOnlyInSeed() {
+        return drivers.isEmpty() && !classes.isEmpty() && classes.stream()
+                .allMatch(whole -> whole.hasRun() && whole.isUsable() && whole.site(site.id()).isEmpty());
+    }
+
     /** Returns whether there may be a test with this rank. */
     synchronized boolean mayHave(int rank) {
         return rank < MOST_TESTS && rank < drivers.size() + candidates.size();

@@ -86,8 +86,12 @@ final class Driver {
 
     /** Returns its own calls at a stack; empty if it does not reach that stack, or cannot get errors. */
     Optional<HandlingSurvey.Site> site(long id) {
-        Base own = base();
-        return own.listing.calls().sites().stream().filter(site -> site.id() == id && own.listing.passes() && !own.escapes).findFirst();
+        return base().listing.calls().sites().stream().filter(site -> site.id() == id && isUsable()).findFirst();
+    }
+
+    /** Returns whether it can get errors. */
+    boolean isUsable() {
+        return base().listing.passes() && !base().escapes;
     }
 
     /** Returns the plan of a case, given the text of its expected effects. */

@@ -2,6 +2,7 @@ package dev.detsim.runner.search.handling;
 
 import dev.detsim.ErrorHandlingError;
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.ExpectedEffects;
 import dev.detsim.core.plan.MainCallError;
 import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.plan.PlanSettings.Option;
@@ -67,7 +68,8 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
     private final Set<String> handlers = new TreeSet<>();
     private final Set<String> outputs = new TreeSet<>();
     private final Set<Driver> seenAlone = new HashSet<>();
-    private boolean hasSurvey;
+    /** The number of classes whose first seed is their run without an error. */
+    private int surveys;
     private int cases;
     /** The cases that have left the agenda, and have not run. */
     private int dropped;
@@ -107,7 +109,7 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
             var whole = new Driver(own, own, runs, trials, warmUp);
             whole.surveyed = survey.apply(own);
             unlisted.add(whole);
-            hasSurvey |= whole.surveyed.isPresent();
+            surveys += whole.surveyed.isPresent() ? 1 : 0;
         }
     }
 
@@ -153,8 +155,9 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
         tests.stream().filter(Driver::hasRun).forEach(this::addIfUnusable);
         unlisted.forEach(whole -> addGap(Gap.UNLISTED, whole.subject.spoken()));
         var seen = new TreeMap<Long, String>();
-        stacks.forEach((id, stack) -> seen.put(id, stack.place()));
-        return new HandlingResults(findings, seen, tried, runs.count(), cases, agenda.size() + dropped, gaps, handlers,
+        stacks.values().stream().filter(stack -> !stack.isOnlyInSeed())
+                .forEach(stack -> seen.put(stack.site.id(), stack.place()));
+        return new HandlingResults(findings, seen, tried, runs.count() + surveys, cases, agenda.size() + dropped, gaps, handlers,
                 outputs);
     }
 
@@ -186,7 +189,7 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
         base.listing().calls().opaque().forEach(call -> addGap(Gap.OPAQUE, call));
         if (base.listing().cutOff().isPresent()) {
             addGap(Gap.SLOW, test.subject.spoken());
-        } else if (base.escapes() || !base.listing().passes()) {
+        } else if (!test.isUsable()) {
             Gap failure = passedInClass.contains(test) ? Gap.FAILS_ALONE : Gap.FAILS;
             addGap(base.escapes() ? Gap.ESCAPES : failure, test.subject.spoken());
         }
@@ -284,12 +287,18 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
         });
     }
 
-    /** A seed ends with its last test. The run before a case waits for background work, and can reach further places. */
+    /**
+     * The run before a case has another schedule than the seed, and can reach further places. After side effects, it also waits for background
+     * work, whose stacks may end at a known place.
+     */
     private void addLateCalls(Driver test, Share share) {
-        if (hasSurvey && seenAlone.add(test)) {
+        if (surveys > 0 && seenAlone.add(test)) {
             var known = stacks.values().stream().map(CallStack::place).collect(Collectors.toSet());
             var own = test.base().listing().calls();
-            own.sites().stream().filter(site -> !known.contains(new CallStack(site).place())).forEach(
+            boolean hasWaited = own.sites().stream().flatMap(site -> site.effects().stream())
+                    .anyMatch(effects -> !effects.equals(ExpectedEffects.NONE.toString()));
+            own.sites().stream().filter(site -> hasWaited ? !stacks.containsKey(site.id())
+                    : !known.contains(new CallStack(site).place())).forEach(
                     site -> stackOf(site, share).add(test, own.costs().values().stream().mapToLong(n -> n).sum()));
         }
     }

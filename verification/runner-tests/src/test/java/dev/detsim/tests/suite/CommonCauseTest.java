@@ -3,6 +3,9 @@ package dev.detsim.tests.suite;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.report.ReportFile;
+import dev.detsim.runner.summary.ClosingTable;
+import dev.detsim.runner.summary.RowsFile;
+import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +28,9 @@ import org.junit.platform.engine.discovery.DiscoverySelectors;
 class CommonCauseTest {
     private static final String NAME = Causes.class.getName() + "$";
     private static final String SAME = "Same cause as " + NAME;
+
+    @TempDir
+    Path home;
 
     private record Outcome(String printed, List<String> reports) {
         List<String> referring() {
@@ -37,18 +44,26 @@ class CommonCauseTest {
         }
     }
 
-    private static Outcome run(Map<String, String> options, Class<?>... classes) {
+    /** Runs as under the Maven plugin, and adds the whole table to the output. */
+    private Outcome run(Map<String, String> options, Class<?>... classes) throws IOException {
+        Path rows = Files.createTempDirectory(home, "rows");
+        System.setProperty(SummaryRow.DIRECTORY, rows.toString());
         var parameters = new HashMap<>(Map.of("detsim.races", "off", "detsim.all", "true", "detsim.seeds", "100"));
         parameters.putAll(options);
         var reports = new ArrayList<String>();
         String printed = Run.printed(() -> Run
                 .of(parameters, Stream.of(classes).map(DiscoverySelectors::selectClass).toList()).failures()
                 .forEach(each -> reports.add(each.toString())));
-        return new Outcome(printed, reports);
+        return new Outcome(printed + String.join("\n", new ClosingTable(RowsFile.load(rows)).lines()), reports);
+    }
+
+    @AfterEach
+    void leavePlugin() {
+        System.clearProperty(SummaryRow.DIRECTORY);
     }
 
     @Test
-    void oneRaceGetsOneReportButOneAssertionDoesNot() {
+    void oneRaceGetsOneReportButOneAssertionDoesNot() throws IOException {
         var run = run(Map.of(), Causes.Greeting.class, Causes.Helper.class);
 
         assertThat(run.printed)
@@ -68,7 +83,7 @@ class CommonCauseTest {
     }
 
     @Test
-    void aRaceIsRecognizedWithoutTimeForShrinking() {
+    void aRaceIsRecognizedWithoutTimeForShrinking() throws IOException {
         var run = run(Map.of("detsim.explain", "1ms"), Causes.Greeting.class, Causes.Helper.class);
 
         assertThat(run.grouped()).containsExactly("Greeting.greets", "Helper.serviceIsReady");
@@ -77,7 +92,7 @@ class CommonCauseTest {
     }
 
     @Test
-    void oneExceptionIsAnalyzedOnceButOneFutureDoesNotHideAnother() {
+    void oneExceptionIsAnalyzedOnceButOneFutureDoesNotHideAnother() throws IOException {
         var run = run(Map.of("detsim.seeds", "3"), Causes.OldLibrary.class, Causes.AlsoOldLibrary.class);
 
         assertThat(run.printed).containsOnlyOnce("replaying seed").contains("4 failed", "3 tests with one cause",
@@ -89,7 +104,7 @@ class CommonCauseTest {
     }
 
     @Test
-    void aBugIsNotExcusedByALimitWithTheSameException() {
+    void aBugIsNotExcusedByALimitWithTheSameException() throws IOException {
         var run = run(Map.of("detsim.seeds", "2"), Causes.Collected.class);
 
         assertThat(run.printed).containsPattern("Collected.garbage +it needs the garbage collector")

@@ -84,9 +84,8 @@ class FindingsTest {
                 selectClass(Findings.Resetting.class), selectClass(Findings.Skipped.class));
         assertThat(run.reports).hasSize(2);
         assertThat(run.printed).doesNotContain("did not run").containsOnlyOnce("replaying seed").containsSubsequence(
-                "2 tests with one cause",
-                "depends on test order: it passes alone, but fails after " + NAME + "Resetting#b\n",
-                "    " + NAME + "TwoVictims.", "(has the report)", "    " + NAME + "TwoVictims.");
+                "  " + NAME + "TwoVictims.",
+                "depends on test order: it passes alone, but fails after " + NAME + "Resetting#b; one cause in 2 tests");
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,8 +40,14 @@ class UnitsOfSuitesTest {
         }
         var merged = job("merge", types);
         var one = run(ALL, types);
-        assertThat(merged.events()).isEqualTo(one.events());
+        assertThat(byClass(merged)).isEqualTo(byClass(one));
         assertThat(reports(merged)).isEqualTo(reports(one)).isNotEmpty();
+    }
+
+    /** A sweep orders its classes by their survey. */
+    private static Map<String, List<String>> byClass(Run run) {
+        return run.events().stream().collect(
+                Collectors.groupingBy(event -> event.replaceFirst("(?s).*?(\\[class:[^\\]]*]).*|.*", "$1")));
     }
 
     private static List<String> reports(Run run) {

@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** An ordinary test that tells where it runs: in a JVM of its own, and in the worlds there. */
@@ -27,6 +28,7 @@ final class Whereabouts {
     static class Told {
         @Test
         void tells() {
+            var _ = new Random().nextInt(); // Without it, the class would get only one seed.
             System.out.println(ZoneId.systemDefault() + ", " + Locale.getDefault() + ", " + System.getenv("LANG"));
         }
     }

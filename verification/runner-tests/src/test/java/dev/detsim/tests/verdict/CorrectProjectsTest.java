@@ -76,7 +76,8 @@ class CorrectProjectsTest {
                         "-Djava.io.tmpdir=" + home),
                 List.of(search, search.with("main=library.jar"), search.with("main=sample.Stub")));
         for (var result : results.subList(0, 2)) {
-            assertThat(result.expectStatus(0).console()).contains("make no file or socket call in the main code");
+            assertThat(result.expectStatus(0).section(BuildResult.INCOMPLETE)).singleElement().asString()
+                    .contains("make no file or socket call in the main code");
         }
         assertThat(ErrorHandlingTest.findings(results.getLast().expectStatus(1)))
                 .anyMatch(finding -> finding.matches("failure.*Stub.serve.*"));

@@ -174,9 +174,9 @@ class ErrorHandlingTest {
     @Test
     void theTestsOwnCallsTheLoggerAndClassFilesGetNone() throws Exception {
         var result = search("hasNoIoOfTheMainCode").run().expectStatus(0);
-        assertThat(result.console()).contains("the tests make no file or socket call in the main code",
-                "detsim.main has [");
-        assertThat(result.section(BuildResult.INCOMPLETE)).anyMatch(line -> line.contains("error handling: not run"));
+        assertThat(result.console()).contains("detsim.main has [");
+        assertThat(result.section(BuildResult.INCOMPLETE)).singleElement().asString()
+                .contains("error handling: not run", "the tests make no file or socket call in the main code");
     }
 
     @Test
