@@ -18,7 +18,8 @@ import org.junit.platform.commons.support.ReflectionSupport;
  */
 final class SpringContexts {
     private static final String PACKAGE = "org.springframework.test.context.";
-    private static final List<String> ANNOTATIONS = List.of("BootstrapWith", "ContextConfiguration", "ContextHierarchy");
+    private static final List<String> ANNOTATIONS =
+            List.of("BootstrapWith", "ContextConfiguration", "ContextHierarchy");
 
     private SpringContexts() {
     }

@@ -60,8 +60,9 @@ final class SweepDriver implements Sweep.Control, Listener {
     /** The first seed of each worker always runs to its end, unless a seed has run ahead. */
     private SeedRunner limited(SweepPlan plan, SeedRunner runner) {
         return (options, body) -> {
-            boolean isFirst = first().runs().isEmpty() && IntStream.range(0, Math.min(plan.parallel(), plan.seeds().count()))
-                    .anyMatch(index -> plan.seeds().at(index) == options.seed());
+            boolean isFirst =
+                    first().runs().isEmpty() && IntStream.range(0, Math.min(plan.parallel(), plan.seeds().count()))
+                            .anyMatch(index -> plan.seeds().at(index) == options.seed());
             return runs.timed(isFirst ? options : runs.limited(options, deadline), own -> runner.run(own, body));
         };
     }

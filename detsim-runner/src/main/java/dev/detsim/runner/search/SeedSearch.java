@@ -99,7 +99,8 @@ public final class SeedSearch implements Search {
             }
             swept = Optional.of(new Swept(trial, result));
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
-                printSummary(trial, result, time.first(), trial.searches().schedules().isEmpty() && !ConditionCheck.lacksSearch(runs.record()));
+                printSummary(trial, result, time.first(),
+                        trial.searches().schedules().isEmpty() && !ConditionCheck.lacksSearch(runs.record()));
             } else if (runs.record().refusal().isEmpty()) {
                 Summary.runWarnings(result).forEach(trial::print);
             }

@@ -66,7 +66,8 @@ final class Closing {
     void add(Subject subject) {
         if (owner.isEmpty() && !settings.mode().isReplay() && !(settings.mode() instanceof Mode.Shard)) {
             owner = Optional.of(subject);
-            lastWords = owner.filter(own -> own.isOrdinary() && forPlugin.isEmpty()).map(_ -> LastWords.of(() -> print(summary.rowsSoFar())));
+            lastWords = owner.filter(own -> own.isOrdinary() && forPlugin.isEmpty())
+                    .map(_ -> LastWords.of(() -> print(summary.rowsSoFar())));
         }
     }
 

@@ -127,7 +127,8 @@ final class HandlingSearches {
         var workers = new SweepPlan(plan.seeds(), plan.each(), plan.dates(),
                 trial.settings().execution().forks().orElse(plan.parallel()), plan.failures());
         var loop = new SearchLoop(Check.ERROR_HANDLING,
-                runs -> new HandlingSearch(runs, subjects, setup::trialOf, new Reporter(subjects, setup), runner.survey()::listingOf),
+                runs -> new HandlingSearch(runs, subjects, setup::trialOf, new Reporter(subjects, setup),
+                        runner.survey()::listingOf),
                 setup.searchFiles(subjects));
         try (var runs = new Runs(context, trial.with(workers), loop.check(), deadline)) {
             return loop.run(runs);

@@ -57,7 +57,7 @@ final class PendingSweep implements TimeBudget.Claim {
      * @param survey  makes its first batch a single seed, which surveys the subject
      * @param onFailure gets each failure before it is printed; empty if failures and their output are not shown, because other runs will repeat them
      */
-    PendingSweep(Supplier<Setup> setUp, SeedProcesses jvms, Optional<SurveyRequest> survey, 
+    PendingSweep(Supplier<Setup> setUp, SeedProcesses jvms, Optional<SurveyRequest> survey,
             Optional<Consumer<Occurrence>> onFailure) {
         this.setUp = setUp;
         this.jvms = jvms;

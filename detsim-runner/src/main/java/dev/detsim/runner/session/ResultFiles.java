@@ -87,7 +87,8 @@ final class ResultFiles {
         attempt(() -> report.ifPresent(
                 file -> file.add(Stream.concat(entries.stream(), reports.unlisted(result)).toList(), ended)));
         attempt(() -> corpus.ifPresent(plans -> {
-            entries.forEach(entry -> interimPlans.getOrDefault(entry.test(), Optional.empty()).ifPresent(plans::remove));
+            entries.forEach(
+                    entry -> interimPlans.getOrDefault(entry.test(), Optional.empty()).ifPresent(plans::remove));
             IntStream.range(0, verdicts.size())
                     .forEach(index -> addPlan(verdicts.get(index), entries.get(index)).map(SAVED::formatted)
                             .ifPresent(console));

@@ -141,7 +141,7 @@ public final class RunSummary {
             }
             verdict.incomplete().forEach(check -> addIncomplete(verdict.source(), check));
         }
-        }
+    }
 
     private void addRun(SubjectRun run) {
         run.swept().ifPresent(sweep -> addSeeds(run, sweep));
@@ -171,10 +171,10 @@ public final class RunSummary {
         var place = bug.details().place();
         int rank = List.of(HandlingOracle.values()).indexOf(oracle);
         return SummaryRow
-                        .failed(test, Location.brief(place),
-                                new Diagnosis(Diagnosis.Category.FAULT, rank, oracle.headline()))
-                        .in(Optional.of(new SummaryRow.Group(
-                                new CommonCause(oracle.word() + place, Location.brief(place)), true)));
+                .failed(test, Location.brief(place),
+                        new Diagnosis(Diagnosis.Category.FAULT, rank, oracle.headline()))
+                .in(Optional.of(new SummaryRow.Group(
+                        new CommonCause(oracle.word() + place, Location.brief(place)), true)));
     }
 
     private void addSeeds(SubjectRun run, SeedSearch.Swept sweep) {

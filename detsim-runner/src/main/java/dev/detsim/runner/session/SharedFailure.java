@@ -26,7 +26,8 @@ import java.util.function.Function;
  * @param tests   the IDs of the failed tests and containers; none if the run has failed as a whole
  */
 record SharedFailure(SharingSubject member, List<SharingSubject> earlier, RunResult run, List<String> tests)
-        implements Search {
+        implements
+            Search {
 
     /** Returns a copy with only those tests that the class's own seeds have not failed or refused; empty if they have shown all. */
     Optional<SharedFailure> unseenIn(TestResult alone) {
@@ -64,8 +65,9 @@ record SharedFailure(SharingSubject member, List<SharingSubject> earlier, RunRes
         RunResult again = runs.unclassified(options);
         runs.addSeed(options, again);
         if (!shows(again) && !runs.hasFailed()) {
-            runs.record().fail(Failure.notReplayed("seed %d after %s".formatted(run.seed(), runs.trial().subject().before()),
-                    Failure.headline(tests.isEmpty() ? run : run.of(tests.getFirst()))));
+            runs.record()
+                    .fail(Failure.notReplayed("seed %d after %s".formatted(run.seed(), runs.trial().subject().before()),
+                            Failure.headline(tests.isEmpty() ? run : run.of(tests.getFirst()))));
         }
         return runs.coverage();
     }

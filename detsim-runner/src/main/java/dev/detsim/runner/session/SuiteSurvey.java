@@ -193,7 +193,8 @@ public final class SuiteSurvey {
 
     /** A shared world has one claim on the time, under the name of its last class. */
     private Subject keyOf(Subject subject) {
-        return Optional.ofNullable(worlds.get(subject)).<Subject>map(world -> world.members().getLast()).orElse(subject);
+        return Optional.ofNullable(worlds.get(subject)).<Subject>map(world -> world.members().getLast())
+                .orElse(subject);
     }
 
     /**

@@ -18,7 +18,8 @@ record SurveyLine(List<FirstSeeds> classes, Duration took, double seedNanos, dou
     /** Returns the line, given what is left of a budget. */
     String text(Optional<Duration> budget) {
         long complete = classes.stream().filter(FirstSeeds::areAllAlike).count();
-        long concurrent = classes.stream().filter(first -> first.survey().isPresent() && !first.startsNoThread()).count();
+        long concurrent =
+                classes.stream().filter(first -> first.survey().isPresent() && !first.startsNoThread()).count();
         return "detsim: ran %s once in %s: %s with threads, %s without need of more seeds. %s".formatted(
                 Figures.count(classes.size(), "class", "classes"), Progress.roughly(took.toNanos()),
                 Figures.count(concurrent), Figures.count(complete), estimate(budget));
@@ -27,7 +28,8 @@ record SurveyLine(List<FirstSeeds> classes, Duration took, double seedNanos, dou
     private String estimate(Optional<Duration> budget) {
         double all = seedNanos + searchNanos;
         if (budget.filter(left -> (double) left.toNanos() < all).isPresent()) {
-            return "The rest gets the remaining %s of detsim.budget".formatted(Progress.roughly(budget.get().toNanos()));
+            return "The rest gets the remaining %s of detsim.budget"
+                    .formatted(Progress.roughly(budget.get().toNanos()));
         } else if (Double.isInfinite(all)) {
             return "The searches of each class follow";
         }

@@ -241,7 +241,8 @@ public final class TimeBudget {
 
     /** Returns the demands in the order in which growing shares satisfy them. */
     private List<Demand> demandsOf(Stream<Claim> claims) {
-        return Stream.concat(claims.map(claim -> new Demand(levelOf(claim).weight(), claim.neededNanos())), search.stream())
+        return Stream
+                .concat(claims.map(claim -> new Demand(levelOf(claim).weight(), claim.neededNanos())), search.stream())
                 .sorted(Comparator.comparingDouble(demand -> demand.nanos() / demand.weight())).toList();
     }
 

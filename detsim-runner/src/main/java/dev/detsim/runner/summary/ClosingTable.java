@@ -24,6 +24,7 @@ public record ClosingTable(List<SummaryRow> rows) {
     static final String INCOMPLETE = "Incomplete checks:";
     static final String SEEDS = "Seeds within detsim.budget:";
     static final String UNSIMULATED = "Not simulated:";
+    static final String KNOWN = "Known failures from the baseline:";
     /** Maximum length of a line. Entries of the baseline are exempt, because users copy and search them. */
     private static final int WIDTH = 150;
     /** A longer name does not widen the first column. */
@@ -70,7 +71,7 @@ public record ClosingTable(List<SummaryRow> rows) {
         add(lines, INCOMPLETE, incomplete());
         add(lines, SEEDS, seeds());
         add(lines, UNSIMULATED, Section.UNSIMULATED);
-        addEntries(lines, "Known failures from the baseline:", Section.KNOWN);
+        addEntries(lines, KNOWN, Section.KNOWN);
         lines.addAll(baselineAdvice());
         return lines;
     }
@@ -107,7 +108,8 @@ public record ClosingTable(List<SummaryRow> rows) {
 
     private String enoughBudget(String check) {
         return in(Section.ENOUGH_BUDGET).stream().filter(row -> row.rank().equals(check)).map(SummaryRow::tests)
-                .max(Long::compare).map(ClosingTable::budgetOf).map("; about -Ddetsim.budget=%s would suffice"::formatted)
+                .max(Long::compare).map(ClosingTable::budgetOf)
+                .map("; about -Ddetsim.budget=%s would suffice"::formatted)
                 .orElse("");
     }
 

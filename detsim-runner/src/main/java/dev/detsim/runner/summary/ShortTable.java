@@ -28,9 +28,8 @@ record ShortTable(ClosingTable table) {
         rest.addAll(listedOrCounted(ClosingTable.SEEDS, table.seeds(), this::countSeeds));
         rest.addAll(listedOrCounted(ClosingTable.UNSIMULATED, table.linesOf(Section.UNSIMULATED),
                 this::countUnsimulated));
-        if (!table.in(Section.KNOWN).isEmpty()) {
-            rest.add(String.format(Locale.ROOT, "Known failures from the baseline: %,d", table.in(Section.KNOWN).size()));
-        }
+        rest.addAll(listedOrCounted(ClosingTable.KNOWN, table.linesOf(Section.KNOWN),
+                () -> String.format(Locale.ROOT, "%,d", table.in(Section.KNOWN).size())));
         table.in(Section.NEXT).stream().findFirst().ifPresent(next -> rest.add("To check more: " + next.text()));
         rest.add("Whole table: " + file);
         var lines = new ArrayList<>(List.of(table.headline()));
@@ -83,13 +82,15 @@ record ShortTable(ClosingTable table) {
 
     /** The text of a row starts with its check and its status. The reason follows if all rows have the same. */
     private static String countOfCheck(List<SummaryRow> rows) {
-        var texts = rows.stream().map(row -> row.text().replaceFirst("(?s) after \\d.*|\\. .*", "")).distinct().toList();
+        var texts =
+                rows.stream().map(row -> row.text().replaceFirst("(?s) after \\d.*|\\. .*", "")).distinct().toList();
         return String.format(Locale.ROOT, "%s (%,d)", texts.size() == 1 ? shortened(texts.get(0)) : rows.get(0).rank(),
                 rows.size());
     }
 
     private String countSeeds() {
-        var stopped = table.in(Section.SOME_SEEDS).stream().filter(row -> row.rank().equals(SummaryRow.STOPPED)).toList();
+        var stopped =
+                table.in(Section.SOME_SEEDS).stream().filter(row -> row.rank().equals(SummaryRow.STOPPED)).toList();
         return String.format(Locale.ROOT, "%,d of %,d sweeps stopped early", stopped.size(),
                 table.in(Section.SOME_SEEDS).size() + table.in(Section.ALL_SEEDS).size())
                 + (stopped.isEmpty() ? "" : String.format(Locale.ROOT, ", %,d of them after one seed",

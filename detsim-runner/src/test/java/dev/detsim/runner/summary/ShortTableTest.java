@@ -64,7 +64,8 @@ class ShortTableTest {
 
     @Test
     void withoutAFileTheConsoleGetsEverything() throws IOException {
-        var table = new ClosingTable(many(9, n -> new SummaryRow(Section.UNSIMULATED, "D" + n, 1, "a reason")).toList());
+        var table =
+                new ClosingTable(many(9, n -> new SummaryRow(Section.UNSIMULATED, "D" + n, 1, "a reason")).toList());
 
         assertThat(table.publish(Optional.of(Files.createFile(folder.resolve("file")).resolve("summary.txt"))))
                 .isEqualTo(table.lines()).hasSize(11);
@@ -73,9 +74,11 @@ class ShortTableTest {
     @Test
     void theRowsOfARunThatHasNotEndedSaySo() throws IOException {
         var file = RowsFile.create(folder);
-        file.saveSoFar(List.of(new SummaryRow(Section.SIMULATED, "", 3, ""), new SummaryRow(Section.UNFINISHED, "", 0, "")));
+        file.saveSoFar(
+                List.of(new SummaryRow(Section.SIMULATED, "", 3, ""), new SummaryRow(Section.UNFINISHED, "", 0, "")));
         assertThat(new ClosingTable(RowsFile.load(folder)).lines())
-                .containsExactly("detsim: 3 tests simulated, 0 not simulated, 0 failed so far; the run has not finished");
+                .containsExactly(
+                        "detsim: 3 tests simulated, 0 not simulated, 0 failed so far; the run has not finished");
 
         file.finish(List.of(new SummaryRow(Section.SIMULATED, "", 5, "")));
         assertThat(new ClosingTable(RowsFile.load(folder)).lines())

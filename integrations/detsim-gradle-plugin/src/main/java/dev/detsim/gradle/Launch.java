@@ -95,7 +95,8 @@ final class Launch implements Action<Task> {
     }
 
     private void start(Test test, File agent) {
-        boolean hasOwnAgent = test.getAllJvmArgs().stream().anyMatch(each -> each.matches("-javaagent:.*detsim-agent.*"));
+        boolean hasOwnAgent =
+                test.getAllJvmArgs().stream().anyMatch(each -> each.matches("-javaagent:.*detsim-agent.*"));
         // On an older JDK, the engine starts a child JVM with the agent.
         if (test.getJavaLauncher().get().getMetadata().getLanguageVersion().canCompileOrRun(DetsimPlugin.JDK)) {
             test.jvmArgs("-javaagent:" + agent);

@@ -39,7 +39,8 @@ class BuildSummaryTest {
         summary.addRows("orders", ONE_TEST, false);
         summary.addOmission("orders", "its suite file is in YAML");
 
-        assertThatThrownBy(() -> summary.close(new SystemStreamLog(), Optional.empty(), true)).hasMessageContainingAll("[orders]",
+        assertThatThrownBy(() -> summary.close(new SystemStreamLog(), Optional.empty(), true)).hasMessageContainingAll(
+                "[orders]",
                 "detsim.allowUnsimulated");
         assertThatCode(() -> summary.close(new SystemStreamLog(), Optional.empty(), false)).doesNotThrowAnyException();
     }
@@ -56,7 +57,8 @@ class BuildSummaryTest {
     @Test
     void aBuildWhoseOnlyTestAnUpgradeBreaksPasses() {
         var summary = new BuildSummary(1);
-        summary.addRows("orders", List.of(new SummaryRow(Section.UNSIMULATED, SummaryRow.UPGRADE, "TimeTest", 1, "")), false);
+        summary.addRows("orders", List.of(new SummaryRow(Section.UNSIMULATED, SummaryRow.UPGRADE, "TimeTest", 1, "")),
+                false);
         assertThatCode(() -> summary.close(new SystemStreamLog(), Optional.empty(), true)).doesNotThrowAnyException();
     }
 
@@ -67,7 +69,8 @@ class BuildSummaryTest {
         assertThatCode(() -> summary.close(new SystemStreamLog(), Optional.empty(), false)).doesNotThrowAnyException();
 
         summary.addRows("orders", List.of(new SummaryRow(Section.FAILED, "a", "NewTest.pays", 1, "")), false);
-        assertThatThrownBy(() -> summary.close(new SystemStreamLog(), Optional.empty(), false)).isInstanceOf(MojoFailureException.class)
+        assertThatThrownBy(() -> summary.close(new SystemStreamLog(), Optional.empty(), false))
+                .isInstanceOf(MojoFailureException.class)
                 .hasMessageContaining("[NewTest.pays]");
     }
 }

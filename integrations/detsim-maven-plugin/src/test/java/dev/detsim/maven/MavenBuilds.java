@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Runs Maven on copies of the test projects, against an installed detsim. */
@@ -66,8 +68,27 @@ final class MavenBuilds {
 
     /** Runs Maven in a project, and returns its output. */
     String maven(Path project, String... arguments) throws IOException, InterruptedException {
-        return run(project,
-                Stream.concat(Stream.of(MVN, "-B", "-Dmaven.repo.local=" + REPOSITORY), Stream.of(arguments)).toList());
+        return run(project, command(arguments));
+    }
+
+    private static List<String> command(String... arguments) {
+        return Stream.concat(Stream.of(MVN, "-B", "-Dmaven.repo.local=" + REPOSITORY), Stream.of(arguments)).toList();
+    }
+
+    /** Runs Maven, asks it to end at the first line that matches a pattern, and returns the later output. */
+    String stoppedAt(String pattern, Path project, String... arguments) throws IOException {
+        var builder = new ProcessBuilder(command(arguments)).directory(project.toFile()).redirectErrorStream(true);
+        builder.environment().putAll(variables);
+        var maven = builder.start();
+        try (var output = maven.inputReader()) {
+            assertThat(output.lines().anyMatch(Pattern.compile(pattern).asPredicate())).as(pattern).isTrue();
+            var children = maven.descendants().toList();
+            maven.toHandle().destroy();
+            children.forEach(ProcessHandle::destroy);
+            return output.lines().collect(Collectors.joining("\n"));
+        } finally {
+            maven.destroyForcibly();
+        }
     }
 
     /** Runs the first {@code reproduce:} command of a build's output in a shell, and returns its output. */

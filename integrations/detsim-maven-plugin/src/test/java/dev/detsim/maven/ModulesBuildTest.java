@@ -22,12 +22,23 @@ class ModulesBuildTest {
         assertThat(printed).contains("Byte Buddy 1.15.4 to 1.17.8, JaCoCo 0.8.12 to 0.8.14")
                 .doesNotContainPattern("Upgraded .*JUnit");
         assertThat(Stream.of("GreetingTest", "OldTest", "NewTest", "MockTest", "ReceiptTest")).allSatisfy(
-                test -> assertThat(printed).containsPattern("detsim: " + test + ": ran 50 of 50 seeds .* 0 failed"));
+                test -> assertThat(printed).containsPattern(
+                        "detsim: " + test + ": (ran 50 of 50 seeds .* 0 failed|complete after seed 0)"));
         assertThat(printed).doesNotContain("NightlyTest").doesNotContain("Error while instrumenting")
                 .doesNotContain("overwritten").containsPattern("AllTest").contains("StockTest: seed ")
-                .contains("BUILD FAILURE");
+                .contains("BUILD FAILURE").containsPattern("stock\\W+shop.StockTest.eachSaleCounts +\\d+ of 50 seeds");
         assertThat(shop.resolve("mocks/target/jacoco.exec")).isNotEmptyFile();
         assertThat(builds.reproduce(shop, printed))
                 .contains("hash " + found("Replay: .*trace hash (\\w+)", printed)).contains("BUILD FAILURE");
+    }
+
+    @Test
+    void aBuildThatIsStoppedPrintsItsTableSoFar(@TempDir Path folder) throws IOException, InterruptedException {
+        var builds = MavenBuilds.in(folder).withC1();
+
+        assertThat(builds.stoppedAt("StockTest: .* of 100,000,000 seeds, .* seeds/s", builds.project("shop"), "-pl",
+                "stock",
+                GOAL + "test", "-Ddetsim.seeds=100000000", "-Ddetsim.daemon=off"))
+                .containsSubsequence("1 failed so far; the run has not finished", "StockTest.eachSaleCounts");
     }
 }

@@ -54,7 +54,8 @@ public final class SeedReads {
      * It never gets JUnit's objects, or the streams that the JDK tracks while JUnit reads a jar.
      */
     public void addHash(Class<?> type) {
-        if (isNew(SeedInput.HASH_ORDER) && RealMode.get(() -> (isVisible(type) && !isCalledByDetsim()) || hasProgramOnStack())) {
+        if (isNew(SeedInput.HASH_ORDER)
+                && RealMode.get(() -> (isVisible(type) && !isCalledByDetsim()) || hasProgramOnStack())) {
             inputs.add(SeedInput.HASH_ORDER);
         }
     }

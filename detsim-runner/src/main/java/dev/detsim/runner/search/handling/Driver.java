@@ -111,6 +111,7 @@ final class Driver {
     /** Runs such a plan. */
     RunResult run(RunPlan plan) {
         Base own = base();
-        return runs.probe(own.trial, Overruns.limitedCase(own.options.planned(plan), own.listing.time(), hasEffects(plan)));
+        return runs.probe(own.trial,
+                Overruns.limitedCase(own.options.planned(plan), own.listing.time(), hasEffects(plan)));
     }
 }

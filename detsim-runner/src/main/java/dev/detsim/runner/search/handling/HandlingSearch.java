@@ -157,7 +157,8 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
         var seen = new TreeMap<Long, String>();
         stacks.values().stream().filter(stack -> !stack.isOnlyInSeed())
                 .forEach(stack -> seen.put(stack.site.id(), stack.place()));
-        return new HandlingResults(findings, seen, tried, runs.count() + surveys, cases, agenda.size() + dropped, gaps, handlers,
+        return new HandlingResults(findings, seen, tried, runs.count() + surveys, cases, agenda.size() + dropped, gaps,
+                handlers,
                 outputs);
     }
 
@@ -299,7 +300,8 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
                     .anyMatch(effects -> !effects.equals(ExpectedEffects.NONE.toString()));
             own.sites().stream().filter(site -> hasWaited ? !stacks.containsKey(site.id())
                     : !known.contains(new CallStack(site).place())).forEach(
-                    site -> stackOf(site, share).add(test, own.costs().values().stream().mapToLong(n -> n).sum()));
+                            site -> stackOf(site, share).add(test,
+                                    own.costs().values().stream().mapToLong(n -> n).sum()));
         }
     }
 
@@ -354,7 +356,8 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
     @Override
     public String progress(int done) {
         int classes = unlisted.size() - (isListing ? done : 0);
-        return "%s, %s of %s tried, %s%s%s".formatted(Figures.count(cases + (isListing ? 0 : done), "case"), Figures.count(tried.size()),
+        return "%s, %s of %s tried, %s%s%s".formatted(Figures.count(cases + (isListing ? 0 : done), "case"),
+                Figures.count(tried.size()),
                 Figures.count(stacks.size(), "call stack"), Figures.count(findings.size(), "finding"),
                 classes == 0 ? "" : ", " + Figures.count(classes) + " of the test classes left to list",
                 timeLeft(isListing ? 0 : done));

@@ -87,7 +87,7 @@ public final class HandlingSummary {
         // The Maven plugin's table has the reasons of all modules.
         coverage().reason().filter(_ -> !trial.subject().isOrdinary() || !results.seen().isEmpty()
                 || !trial.around().system().containsKey(SummaryRow.DIRECTORY)).ifPresent(
-                reason -> lines.add("detsim: warning: error handling was not searched completely: " + reason));
+                        reason -> lines.add("detsim: warning: error handling was not searched completely: " + reason));
         unusedNames().forEach(name -> lines
                 .add(("detsim: warning: detsim.main has [%s], but the tests make no file or socket call in it:"
                         + " expected a package, a class, or the file name of a jar on the class path")
@@ -100,7 +100,8 @@ public final class HandlingSummary {
         var file = results.seen().isEmpty() && lists.isEmpty() ? Optional.<Path>empty() : save(findings, command);
         // A whole suite has long lists, whose headings say enough.
         lists.entrySet().stream()
-                .flatMap(list -> file.isPresent() && list.getValue().size() > SHOWN ? Stream.of(list.getKey()) : brief(list))
+                .flatMap(list -> file.isPresent() && list.getValue().size() > SHOWN ? Stream.of(list.getKey())
+                        : brief(list))
                 .map("  "::concat).forEach(lines::add);
         file.ifPresent(path -> lines.add("  All findings and lists: " + path));
         return lines.stream().map(Plain::text).toList();

@@ -20,7 +20,8 @@ class OutputBoundaryTest {
             + "|java\\.nio\\.channels\\.FileChannel\\.write|java\\.io\\.(FileOutputStream|FileWriter|RandomAccessFile)\\.<init>");
 
     /** They mask, or get text from {@code Plain}, {@code Json}, {@code MaskedOutput}, an event format or {@code Codec.masked}. */
-    private static final List<String> MASKED = List.of("ClosingTable", "EventFile", "FailureFiles", "FailureReport", "GradleWorker",
+    private static final List<String> MASKED = List.of("ClosingTable", "EventFile", "FailureFiles", "FailureReport",
+            "GradleWorker",
             "OrderTest", "OutputFile", "ReplayScripts", "ReportFile", "Results", "RowsFile", "RunFiles", "SearchFiles",
             "SharedOutput",
             "Surroundings", "TraceViewer", "UnitWriter");

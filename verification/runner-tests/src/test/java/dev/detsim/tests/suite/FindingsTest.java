@@ -85,7 +85,8 @@ class FindingsTest {
         assertThat(run.reports).hasSize(2);
         assertThat(run.printed).doesNotContain("did not run").containsOnlyOnce("replaying seed").containsSubsequence(
                 "  " + NAME + "TwoVictims.",
-                "depends on test order: it passes alone, but fails after " + NAME + "Resetting#b; one cause in 2 tests");
+                "depends on test order: it passes alone, but fails after " + NAME
+                        + "Resetting#b; one cause in 2 tests");
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.detsim.api.Detsim;
 import dev.detsim.junit.Simulation;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -156,7 +157,10 @@ final class SurveySamples {
     static final class Pure {
         @Test
         void writesAFile() throws IOException {
-            assertEquals("a", Files.readString(Files.writeString(Path.of("/tmp/detsim-survey-sample.txt"), "a")));
+            try (var file = new RandomAccessFile("/tmp/detsim-survey-sample.txt", "rw")) {
+                file.write(1);
+                assertEquals(1, file.length());
+            }
         }
 
         @ParameterizedTest

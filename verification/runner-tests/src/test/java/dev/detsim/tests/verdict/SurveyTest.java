@@ -43,8 +43,9 @@ class SurveyTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"randomNumber", "threadLocalRandom", "uuid", "randomDevice", "buggify", "numberOfTheSeed", "date", "uptime",
-            "identityHashOrder", "orderOfSet", "processors", "orderOfDirectory", "threadThatStartsLate"})
+    @ValueSource(strings = {"randomNumber", "threadLocalRandom", "uuid", "randomDevice", "buggify", "numberOfTheSeed",
+        "date", "uptime",
+        "identityHashOrder", "orderOfSet", "processors", "orderOfDirectory", "threadThatStartsLate"})
     void anyInputFromTheSeedGetsAllSeeds(String test) throws Exception {
         // Most seeds start at the time of the build, and a few in the months after it.
         System.setProperty("verdict.latest",
@@ -83,7 +84,8 @@ class SurveyTest {
 
     @Test
     void aSurveyHasTheTraceHashOfItsSeed() throws Exception {
-        var result = plain(Threads.class).with("enumerate=error-handling", "check=all", "seeds=2").run().expectStatus(0);
+        var result =
+                plain(Threads.class).with("enumerate=error-handling", "check=all", "seeds=2").run().expectStatus(0);
 
         assertThat(result.console()).contains("replayed 2 of 2 seeds", "no replay diverged");
     }
@@ -99,7 +101,7 @@ class SurveyTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raceOnAField", "raceOnAnObjectOfTheJdk", "raceAfterWorkAlone",
-            "raceWithAThreadThatHasEnded"})
+        "raceWithAThreadThatHasEnded"})
     void itFindsRacesBesideTheWorkThatItSkips(String test) throws Exception {
         var result = plain(Threads.class, test).with("races=notice").run().expect(test, PASSED);
 
