@@ -101,7 +101,7 @@ class ProjectsTest {
         var printed = builds.maven(shop, GOAL + "test", "-Ddetsim.budget=10s", "-Ddetsim.seeds=100000000",
                 "-Ddetsim.explain=0");
 
-        assertThat(printed).contains("because its share of detsim.budget").containsOnlyOnce(" not simulated, ");
+        assertThat(printed).containsPattern("Seeds within detsim.budget: \\d of 7 sweeps stopped early").containsOnlyOnce(" not simulated, ");
         // The first seed, which is the slowest, runs before Surefire hears of the class.
         assertThat(Double.parseDouble(found("Time elapsed: ([\\d.]+) s -- in shop.MockTest", printed)))
                 .isGreaterThan(Double.parseDouble(found("detsim: MockTest: .* in ([\\d.]+) s, 0 failed", printed)) / 2);
@@ -170,7 +170,7 @@ class ProjectsTest {
     void anOldJUnitGetsTheNearestVersionAndOnlyItsOwnFailureIsBlamedOnThat() throws IOException, InterruptedException {
         var project = builds.project("upgrades");
         assertThat(builds.maven(project, GOAL + "integration-test", "-Ddetsim.seeds=2", "-Ddetsim.races=off")).contains(
-                "JUnit 5.9.3 to 5.10.5", "removed -Djava.security.manager=allow", "NameIT: ran 2 of 2 seeds",
+                "JUnit 5.9.3 to 5.10.5", "removed -Djava.security.manager=allow", "NameIT: complete after seed 0",
                 "BUILD SUCCESS");
 
         String table = builds.maven(project, GOAL + "test", "-Ddetsim.seeds=2", "-Ddetsim.races=off");

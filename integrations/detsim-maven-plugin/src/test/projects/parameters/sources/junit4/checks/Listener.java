@@ -5,7 +5,7 @@ import org.junit.runner.notification.RunListener;
 
 public class Listener extends RunListener {
     @Override
-    public void testStarted(Description test) {
+    public void testRunStarted(Description all) {
         System.setProperty("color", "listener");
     }
 }
