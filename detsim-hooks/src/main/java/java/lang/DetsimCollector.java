@@ -58,16 +58,33 @@ public final class DetsimCollector implements Runnable {
     }
 
     /** Notes the referent of a new reference. */
-    void referred(Object referent) {
+    void referred(Object reference, Object referent) {
         ClassLoader loader = referent instanceof ClassLoader itself ? itself
                 : (referent instanceof Class<?> type ? type : referent.getClass()).getClassLoader();
         hasHeldReferent |= DetsimLoaders.isOfProcess(loader)
                 || (referent instanceof Thread thread && thread != DetsimThreadHooks.currentThread());
+        // Libraries keep their weak caches in subclasses.
+        hasHeldReferent |= !hasHeldReferent && !DetsimNatives.isOfProgram(reference.getClass()) && isCalledByProgram();
     }
 
-    /** Returns whether the running test has a reference to something that the world itself keeps: another thread, or a new class loader. */
+    private static boolean isCalledByProgram() {
+        DetsimMode.enterReal();
+        try {
+            return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                    .walk(frames -> frames
+                            .dropWhile(frame -> frame.getClassName().matches("java\\.lang\\.(ref\\.|Detsim).*"))
+                            .limit(1).anyMatch(frame -> DetsimNatives.isOfProgram(frame.getDeclaringClass())));
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
+    /**
+     * Returns whether the running test has asked for a collection, and watches something that the world may keep: another thread, a new class
+     * loader, or an object that a thread which has ended still refers to.
+     */
     public boolean hasHeldReferent() {
-        return hasHeldReferent;
+        return hasHeldReferent && requests > 0;
     }
 
     /** Returns the number of collections that the program has requested and got. */
@@ -98,6 +115,7 @@ public final class DetsimCollector implements Runnable {
 
     /** Runs an action once an object is unreachable. */
     void cleanLater(Object referent, Cleaner.Cleanable action) {
+        hasHeldReferent = true;
         register(new Cleanup(referent, queue, action));
     }
 

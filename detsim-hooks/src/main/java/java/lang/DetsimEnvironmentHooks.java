@@ -73,7 +73,7 @@ public final class DetsimEnvironmentHooks {
         if (w.collector == null || reference instanceof PhantomCleanable) {
             w.runtime.retain(reference, referent);
         } else {
-            w.collector.referred(referent);
+            w.collector.referred(reference, referent);
         }
     }
 

@@ -21,7 +21,7 @@ public final class CounterNames {
     public static final String MOST_DOWN = "most nodes down at once, of ";
     /** Prefix of what a run's faults have left out: the name of an {@link Omission}, a space, and what it applies to. */
     public static final String LEFT_OUT = "left out: ";
-    /** Prefix of the ID of a test that has failed with the garbage collector, and has a reference to something that its world keeps. */
+    /** Prefix of the ID of a test that has failed with the garbage collector, and has a reference to something that its world may keep. */
     public static final String HELD_REFERENT = "reference to a thread or class loader in ";
     /** The watchdog has ended the run, because its threads had polled for longer than its options allow. */
     public static final String POLLED_TOO_LONG = "polled for too long";

@@ -48,7 +48,10 @@ final class ControlRuns implements Controls {
     /** Number of pairs of plain JVMs, with and without collections, that must agree. */
     private static final int PLAIN_ROUNDS = 3;
     private static final String HELD_REFERENT =
-            "it needs the garbage collector for a thread or a class loader, which is not simulated";
+            "it needs the garbage collector for a thread, its objects or a class loader, which is not simulated";
+    /** The factor by which a computation may outlast the watchdog, and still count as one that ends. */
+    private static final int PATIENCE = 6;
+    private static final String LONG_COMPUTATION = "it computes for longer than detsim.watchdog allows";
 
     private final Runs runs;
     private final Trial trial;
@@ -102,6 +105,9 @@ final class ControlRuns implements Controls {
     public synchronized Optional<String> limitBehind(RunResult run, String test) {
         return failure(run, test).flatMap(thrown -> limits.computeIfAbsent(identify(test, thrown), _ -> {
             var others = companionsOf(test);
+            if (isOnlySlow(run, test, others)) {
+                return Optional.of(LONG_COMPUTATION);
+            }
             LimitExperiment.Runs seeds = (distance, isDisturbed, lifted) -> {
                 var tests = resultsOf(new Variant(run.seed() + distance, isDisturbed, lifted));
                 return !lifted.isEmpty() && failures(tests).anyMatch(other -> others.test(other.getKey()))
@@ -115,10 +121,23 @@ final class ControlRuns implements Controls {
         }));
     }
 
+    /** A loop that polls waits for something, so more time would not end it. */
+    private boolean isOnlySlow(RunResult run, String test, Predicate<String> companions) {
+        if (!Sweep.isStuck(run) || run.counters().containsKey(CounterNames.POLLED_TOO_LONG) || runs.isCanceled()) {
+            return false;
+        }
+        var seed = options(run.seed());
+        var longer = target.run(runs.limited(seed.watched(seed.watchdog().multipliedBy(PATIENCE))));
+        return longer.tests().containsKey(test) && longer.of(test).passed()
+                && failures(byTest(longer)).map(Map.Entry::getKey).noneMatch(companions);
+    }
+
     /** A world keeps its threads and class loaders even with the collector, so plain JVMs with and without collections have to decide. */
     private boolean awaitsHeldReferent(RunResult run, String test, Throwable thrown) {
         if (!withHeldReferent.contains(test) || trial.subject().plainLaunch().isEmpty()
                 || !failsUndisturbed(run, test, thrown)
+                || outcome(resultsOf(new Variant(run.seed(), false, List.of(Limit.values()))), test,
+                        thrown) != Outcome.SAME_FAILURE
                 || failures(byTest(run)).map(Map.Entry::getKey).anyMatch(companionsOf(test))) {
             return false;
         }

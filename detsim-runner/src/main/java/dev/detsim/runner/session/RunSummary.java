@@ -86,8 +86,12 @@ public final class RunSummary {
     /** Notes a failing run, for that table. */
     synchronized void addFailureSoFar(Occurrence run) {
         if (run.check() != Check.ERROR_HANDLING || !run.subject().isOrdinary()) {
-            run.failures().keySet().forEach(test -> putSoFar(run.subject().type().getName(), SummaryRow
-                    .failed(run.nameOf(test), "seed " + run.run().seed(), Diagnosis.Category.UNKNOWN.alone())));
+            String type = run.subject().type().getName();
+            run.failures().keySet().stream().map(run::nameOf)
+                    .filter(test -> soFar.getOrDefault(type, Map.of()).values().stream()
+                            .noneMatch(row -> row.section() == Section.FAILED && row.subject().equals(test)))
+                    .forEach(test -> putSoFar(type,
+                            SummaryRow.failed(test, "seed " + run.run().seed(), Diagnosis.Category.UNKNOWN.alone())));
         }
     }
 

@@ -101,7 +101,8 @@ class ProjectsTest {
         var printed = builds.maven(shop, GOAL + "test", "-Ddetsim.budget=10s", "-Ddetsim.seeds=100000000",
                 "-Ddetsim.explain=0");
 
-        assertThat(printed).containsPattern("Seeds within detsim.budget: \\d of 7 sweeps stopped early").containsOnlyOnce(" not simulated, ");
+        assertThat(printed).containsPattern("Seeds within detsim.budget: \\d of 7 sweeps stopped early")
+                .containsOnlyOnce(" not simulated, ");
         // The first seed, which is the slowest, runs before Surefire hears of the class.
         assertThat(Double.parseDouble(found("Time elapsed: ([\\d.]+) s -- in shop.MockTest", printed)))
                 .isGreaterThan(Double.parseDouble(found("detsim: MockTest: .* in ([\\d.]+) s, 0 failed", printed)) / 2);

@@ -83,8 +83,11 @@ public final class SeedReads {
 
     /** A shared class initializer sees the same values under every seed. */
     private boolean isNew(SeedInput input) {
-        return isEnabled && !inputs.contains(input)
-                && !(threads.running() instanceof SimThread running && running.initializer() != null);
+        if (!isEnabled || inputs.contains(input)) {
+            return false;
+        }
+        SimThread running = threads.running();
+        return running == null || running.initializer() == null;
     }
 
     private static boolean isVisible(Class<?> type) {

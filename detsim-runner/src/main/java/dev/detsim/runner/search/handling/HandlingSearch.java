@@ -365,7 +365,7 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
 
     /** A case can add further ones to the agenda, so the time for those that are known is a lower bound. */
     private String timeLeft(int done) {
-        long ran = cases + done;
+        long ran = (long) cases + done;
         long known = Math.min(agenda.size() + dropped - done, runs.trial().searches().limit() - ran);
         long nanos = ran == 0 ? 0 : (runs.trial().around().clocks().nanos() - casesStart) / ran * known;
         if (runs.deadline().isSet() && (ran == 0 || runs.deadline().remaining().toNanos() < nanos)) {

@@ -1,7 +1,6 @@
 package dev.detsim.runner.search.handling;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;

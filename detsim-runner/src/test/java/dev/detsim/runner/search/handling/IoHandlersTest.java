@@ -59,6 +59,7 @@ class IoHandlersTest {
             }
         }
 
+        @SuppressWarnings("JdkObsolete") // Only this overload declares the exception.
         static String encodes(String text) {
             try {
                 return URLEncoder.encode(text, "Shift_JIS");

@@ -26,6 +26,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -40,7 +41,7 @@ final class LimitSamples {
     }
 
     /** Computes for over 4 ms on any machine, because each step needs the result of the previous one. */
-    private static void work() {
+    static void work() {
         long value = 1;
         for (int i = 0; i < 10_000_000; i++) {
             value = value * 31 + (value >>> 7);
@@ -164,6 +165,56 @@ final class LimitSamples {
             System.gc();
             assertNull(loader.get());
             Reference.reachabilityFence(leaked);
+        }
+    }
+
+    /** A simulation keeps a thread that has ended, and with it the thread's task. */
+    static class EndedThread {
+        private static <T> T watchInThread(Function<Object, T> watcher) throws InterruptedException {
+            var object = new Object();
+            var thread = new Thread(() -> assertNotNull(object));
+            thread.start();
+            thread.join();
+            return watcher.apply(object);
+        }
+
+        private static void collect() {
+            for (int i = 0; i < 5; i++) {
+                System.gc();
+            }
+        }
+
+        @Test
+        void weakReference() throws InterruptedException {
+            WeakReference<Object> reference = watchInThread(object -> new WeakReference<>(object));
+            collect();
+            assertNull(reference.get());
+        }
+
+        @Test
+        void leaks() throws InterruptedException {
+            var leaked = new ArrayList<>();
+            WeakReference<Object> reference =
+                    watchInThread(object -> new WeakReference<>(leaked.add(object) ? object : null));
+            collect();
+            assertNull(reference.get());
+            assertEquals(1, leaked.size());
+        }
+    }
+
+    static class Computations {
+        @Test
+        void ends() {
+            for (int i = Integer.getInteger("verdict.rounds"); i > 0; i--) {
+                work();
+            }
+        }
+
+        @Test
+        void neverEnds() {
+            while (Integer.signum(Runtime.version().feature()) > 0) {
+                work();
+            }
         }
     }
 

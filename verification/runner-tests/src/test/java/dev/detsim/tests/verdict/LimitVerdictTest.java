@@ -5,8 +5,12 @@ import static dev.detsim.tests.verdict.Verdict.NOT_SIMULATED;
 import static dev.detsim.tests.verdict.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,6 +45,30 @@ class LimitVerdictTest {
     void aTestThatAwaitsTheUnloadingOfAClassRunsWithoutTheAgent() throws Exception {
         var result = plain(LimitSamples.Unloading.class).run().expect("leaks", FAILED);
         assertThat(result.disagreements("unloads", NOT_SIMULATED)).as(result.output()).isEmpty();
+    }
+
+    @Test
+    void soDoesOneThatAwaitsAnObjectOfAThreadThatHasEnded() throws Exception {
+        var result = plain(LimitSamples.EndedThread.class).run().expect("leaks", FAILED);
+        assertThat(result.disagreements("weakReference", NOT_SIMULATED)).as(result.output()).isEmpty();
+    }
+
+    /** The computation takes about twice the CPU time that the watchdog allows. */
+    @Test
+    void aLongComputationFallsBackButAnEndlessOneFails() throws Exception {
+        var threads = ManagementFactory.getThreadMXBean();
+        long round = LongStream.range(0, 20).map(_ -> {
+            long start = threads.getCurrentThreadCpuTime();
+            LimitSamples.work();
+            return threads.getCurrentThreadCpuTime() - start;
+        }).min().orElseThrow();
+        var results = Build.runInChildJvm(List.of("-Dverdict.rounds=" + Duration.ofSeconds(2).toNanos() / round),
+                Stream.of("ends", "neverEnds")
+                        .map(test -> plain(LimitSamples.Computations.class, test).with("watchdog=1s", "explain=0"))
+                        .toList());
+
+        assertFallBack(results.getFirst(), "it computes for longer than detsim.watchdog allows", "ends");
+        results.getLast().expect("neverEnds", FAILED);
     }
 
     @Test

@@ -181,7 +181,7 @@ final class SurveySamples {
     static final class Localized {
         @Simulation(seeds = 200)
         void dependsOnTheLocale() {
-            new Pure().dependsOnTheLocale();
+            assertEquals("1.5", String.format(Locale.getDefault(), "%.1f", 1.5));
         }
     }
 
