@@ -5,6 +5,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.Delay;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.schedule.WakeUps;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.runner.plan.UndisturbedRun;
@@ -36,6 +37,8 @@ record Classifier(FailedTest test, Experiments experiments, Subject subject, Opt
     private enum Variant {
         /** No fault, delay or preemption. */
         UNDISTURBED,
+        /** Only spurious wakeups. */
+        WOKEN,
         /** No fault or delay. */
         UNDELAYED,
         /** No fault. */
@@ -57,10 +60,25 @@ record Classifier(FailedTest test, Experiments experiments, Subject subject, Opt
         if (!test.isPlain()) {
             return ofTrigger;
         }
+        var ofWakeups = ofWakeups();
+        if (ofWakeups.isPresent()) {
+            return ofWakeups;
+        }
         boolean needsNoDelay = ofTrigger.filter(needed -> needed.category() == Category.THREAD_SWITCH).isPresent()
                 || runs(Variant.UNDELAYED, UNDELAYED_SEEDS).anyMatch(test::failsAlikeIn);
         return needsNoDelay ? Optional.of(Category.THREAD_SWITCH.alone())
                 : ofTrigger.or(this::ofAllFaults).or(this::ofAllDelays);
+    }
+
+    /** Shrinking cannot remove wakeups, so it would blame the delays that lead to them. These two variants differ in nothing else. */
+    private Optional<Diagnosis> ofWakeups() {
+        if (!WakeUps.of(test.options().plan()).any()) {
+            return Optional.empty();
+        }
+        return runs(Variant.WOKEN, UNDELAYED_SEEDS).filter(test::failsAlikeIn)
+                .map(run -> run.seed() - test.run().seed()).findFirst()
+                .filter(distance -> test.passesIn(run(Variant.UNDISTURBED, distance)))
+                .map(_ -> Category.WAKEUP.alone());
     }
 
     /** Unfinished shrinking has not shown that the faults which it has left are needed. */
@@ -158,6 +176,7 @@ record Classifier(FailedTest test, Experiments experiments, Subject subject, Opt
         var faultless = seed.planned(seed.plan().struck(List.of()));
         return switch (variant) {
             case UNDISTURBED -> UndisturbedRun.of(faultless);
+            case WOKEN -> UndisturbedRun.of(faultless).heldUp(Delays.ALWAYS);
             case UNDELAYED -> faultless.heldUp(Delays.NONE);
             case FAULTLESS -> faultless;
         };

@@ -22,7 +22,6 @@ public record ClosingTable(List<SummaryRow> rows) {
     static final String RACES = "Data races:";
     static final String NOTICES = "Notices, which failed no test:";
     static final String INCOMPLETE = "Incomplete checks:";
-    static final String SEEDS = "Seeds within detsim.budget:";
     static final String UNSIMULATED = "Not simulated:";
     static final String KNOWN = "Known failures from the baseline:";
     /** Maximum length of a line. Entries of the baseline are exempt, because users copy and search them. */
@@ -69,7 +68,7 @@ public record ClosingTable(List<SummaryRow> rows) {
         add(lines, RACES, Section.RACE);
         add(lines, NOTICES, Section.NOTICE);
         add(lines, INCOMPLETE, incomplete());
-        add(lines, SEEDS, seeds());
+        add(lines, seedsHeading(), seeds());
         add(lines, UNSIMULATED, Section.UNSIMULATED);
         addEntries(lines, KNOWN, Section.KNOWN);
         lines.addAll(baselineAdvice());
@@ -116,6 +115,10 @@ public record ClosingTable(List<SummaryRow> rows) {
     /** Returns a value for {@code detsim.budget} of at least so many seconds. */
     public static String budgetOf(long seconds) {
         return seconds <= 120 ? (seconds + 9) / 10 * 10 + "s" : (seconds + 59) / 60 + "m";
+    }
+
+    String seedsHeading() {
+        return in(Section.UNFINISHED).isEmpty() ? "Seeds within detsim.budget:" : "Seeds so far:";
     }
 
     List<Line> seeds() {

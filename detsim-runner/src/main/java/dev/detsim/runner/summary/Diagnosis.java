@@ -25,6 +25,8 @@ public record Diagnosis(Category category, long delayNanos, String text) {
         DELAY("needs a delay"),
         /** The test relies on a thread being slow, as it usually is on a plain JVM. */
         TIMING("races with another thread or the clock"),
+        /** A wait has no loop around it. */
+        WAKEUP("needs a spurious wakeup"),
         /** Other tests decide, through the state that they leave. */
         TEST_ORDER("depends on test order"),
         /** Some seeds fail and others pass, although none is preempted or delayed. */

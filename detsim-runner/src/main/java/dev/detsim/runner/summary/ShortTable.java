@@ -25,7 +25,7 @@ record ShortTable(ClosingTable table) {
     List<String> lines(Path file) {
         var rest = new ArrayList<String>();
         rest.addAll(listedOrCounted(ClosingTable.INCOMPLETE, table.incomplete(), this::countIncomplete));
-        rest.addAll(listedOrCounted(ClosingTable.SEEDS, table.seeds(), this::countSeeds));
+        rest.addAll(listedOrCounted(table.seedsHeading(), table.seeds(), this::countSeeds));
         rest.addAll(listedOrCounted(ClosingTable.UNSIMULATED, table.linesOf(Section.UNSIMULATED),
                 this::countUnsimulated));
         rest.addAll(listedOrCounted(ClosingTable.KNOWN, table.linesOf(Section.KNOWN),

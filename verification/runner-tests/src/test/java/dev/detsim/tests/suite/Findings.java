@@ -78,6 +78,22 @@ final class Findings {
         }
     }
 
+    static class WaitWithoutLoop {
+        private boolean isDone;
+
+        @Test
+        synchronized void waitsForTheWorker() throws InterruptedException {
+            new Thread(this::finish).start();
+            wait();
+            assertTrue(isDone);
+        }
+
+        private synchronized void finish() {
+            isDone = true;
+            notifyAll();
+        }
+    }
+
     static class WeakCache {
         @Test
         void dropsAnUnusedKey() {

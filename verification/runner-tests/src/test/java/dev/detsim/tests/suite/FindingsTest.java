@@ -52,6 +52,16 @@ class FindingsTest {
                 "it needs the garbage collector");
     }
 
+    /** With this option, every seed has spurious wakeups. */
+    @Test
+    void aSpuriousWakeupIsBlamedOnlyIfItCausesTheFailure() {
+        var run = run(Map.of("detsim.all", "true", "detsim.seeds", "100", "detsim.delays", "always"),
+                selectClass(Findings.WaitWithoutLoop.class), selectClass(Findings.Sleep.class));
+
+        assertThat(run.printed).containsPattern("waitsLongEnough .* needs a delay")
+                .containsPattern("waitsForTheWorker .* needs a spurious wakeup");
+    }
+
     @Test
     void onlyTheMethodThatNeedsAProcessLeavesTheSimulation() {
         var run = run(Map.of("detsim.all", "true", "detsim.seeds", "50", "detsim.explain", "0"),
