@@ -64,6 +64,7 @@
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/command</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/names</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/progress</source>
+                <source>../../detsim-runner/src/main/java/dev/detsim/runner/tuning</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/upgrade</source>
               </sources>
             </configuration>

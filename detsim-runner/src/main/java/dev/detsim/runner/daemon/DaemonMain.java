@@ -12,7 +12,7 @@ import dev.detsim.runner.launch.Daemons;
 import dev.detsim.runner.launch.HostMain;
 import dev.detsim.runner.launch.HostMessage;
 import dev.detsim.runner.launch.HostServer;
-import dev.detsim.runner.launch.WorkLength;
+import dev.detsim.runner.tuning.WorkLength;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;

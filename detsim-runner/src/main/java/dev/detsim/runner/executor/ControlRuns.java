@@ -11,8 +11,10 @@ import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.LimitExperiment.Outcome;
 import dev.detsim.runner.finding.EntryId;
 import dev.detsim.runner.finding.FailureKey;
+import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
+import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.plan.UndisturbedRun;
 import dev.detsim.runner.sweep.FailureKind;
@@ -21,6 +23,7 @@ import dev.detsim.runner.sweep.Subject;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.verdict.Evidence;
 import dev.detsim.runner.verdict.Refusal;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -121,15 +124,20 @@ final class ControlRuns implements Controls {
         }));
     }
 
-    /** A loop that polls waits for something, so more time would not end it. */
+    /** A loop that polls waits for something, so more time would not end it. The verdict must not depend on how this JVM was tuned. */
     private boolean isOnlySlow(RunResult run, String test, Predicate<String> companions) {
-        if (!Sweep.isStuck(run) || run.counters().containsKey(CounterNames.POLLED_TOO_LONG) || runs.isCanceled()) {
+        if (!Sweep.isStuck(run) || run.counters().containsKey(CounterNames.POLLED_TOO_LONG) || runs.isCanceled()
+                || trial.subject().whyNotForkable().isPresent()) {
             return false;
         }
         var seed = options(run.seed());
-        var longer = target.run(runs.limited(seed.watched(seed.watchdog().multipliedBy(PATIENCE))));
-        return longer.tests().containsKey(test) && longer.of(test).passed()
-                && failures(byTest(longer)).map(Map.Entry::getKey).noneMatch(companions);
+        try (var jvm = runs.jvm(Conditions.FAST)) {
+            var longer = jvm.run(trial.subject(), runs.limited(seed.watched(seed.watchdog().multipliedBy(PATIENCE))));
+            return longer.tests().containsKey(test) && longer.of(test).passed()
+                    && failures(byTest(longer)).map(Map.Entry::getKey).noneMatch(companions);
+        } catch (ProcessDied | IllegalStateException | UncheckedIOException noResult) {
+            return false;
+        }
     }
 
     /** A world keeps its threads and class loaders even with the collector, so plain JVMs with and without collections have to decide. */

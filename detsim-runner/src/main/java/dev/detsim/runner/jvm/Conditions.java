@@ -1,7 +1,7 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.core.world.diagnostics.WaitsForDebugger;
-import dev.detsim.runner.launch.JvmTuning;
+import dev.detsim.runner.tuning.JvmTuning;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +36,10 @@ public record Conditions(String name, List<String> arguments, Use use, Overrides
     public static final Conditions SEES_RACES_SOON = new Conditions(SEES_RACES.name,
             Stream.concat(SEES_RACES.arguments.stream(), Stream.of("-XX:TieredStopAtLevel=1")).toList(),
             SEES_RACES.use);
+
+    /** With the optimizing compiler and without the race detector's instrumentation, for a run that computes for long. */
+    public static final Conditions FAST = new Conditions(SAME.name,
+            List.of("-XX:TieredStopAtLevel=4", "-D" + JvmTuning.SEES_RACES + "=false"), SAME.use);
 
     /**
      * As this JVM was started, to run a seed in which a debugger is let in at this port once the run waits for one. The agent of the debugger

@@ -2,8 +2,8 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.core.run.EarlyClasses;
 import dev.detsim.runner.launch.JvmArguments;
-import dev.detsim.runner.launch.JvmTuning;
 import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.tuning.JvmTuning;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,7 @@
 package dev.detsim.runner.launch;
 
 import dev.detsim.agent.DetsimAgent;
+import dev.detsim.runner.tuning.JvmTuning;
 import dev.detsim.runner.upgrade.Jacoco;
 import java.io.File;
 import java.io.IOException;

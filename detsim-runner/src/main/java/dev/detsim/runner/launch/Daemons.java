@@ -1,6 +1,7 @@
 package dev.detsim.runner.launch;
 
 import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.tuning.JvmTuning;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

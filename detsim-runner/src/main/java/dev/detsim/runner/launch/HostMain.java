@@ -1,5 +1,6 @@
 package dev.detsim.runner.launch;
 
+import dev.detsim.runner.tuning.WorkLength;
 import java.io.ByteArrayOutputStream;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;

@@ -1,5 +1,6 @@
 package dev.detsim.runner.launch;
 
+import dev.detsim.runner.tuning.WorkLength;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;

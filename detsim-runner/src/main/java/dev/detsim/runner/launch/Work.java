@@ -1,11 +1,16 @@
 package dev.detsim.runner.launch;
 
+import dev.detsim.agent.CacheHome;
 import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.tuning.JvmTuning;
+import dev.detsim.runner.tuning.WorkLength;
 import java.lang.reflect.Method;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a test run expects of the JVM that simulates it.
@@ -16,9 +21,6 @@ import java.util.Map;
  * @param file    the file of its {@link WorkLength}; empty if there is none
  */
 public record Work(String tests, OptionValues options, boolean isShort, boolean isQuick, String file) {
-    /** A plain class has ten seeds by default. */
-    private static final int FEW_CLASSES = 10;
-
     /** Returns the work of these simulations. */
     static Work ofSimulations(List<Method> selected, Map<String, String> parameters) {
         var options = options(parameters);
@@ -30,13 +32,18 @@ public record Work(String tests, OptionValues options, boolean isShort, boolean 
 
     /** Returns the work of the plain classes with these names. */
     public static Work ofClasses(List<String> classes, Map<String, String> parameters) {
-        var options = options(parameters);
-        return of(classes, parameters, false, JvmTuning.isOneRun(options) || (classes.size() <= FEW_CLASSES
-                && !options.needsOneJvm() && options.get("detsim.seeds").orElse("").matches("1?\\d?|20")));
+        return of(classes, parameters, false, JvmTuning.hasFewSeedsEach(options(parameters)));
+    }
+
+    /** Returns the record of some tests in detsim's cache; empty if there is no cache directory. */
+    public static Optional<WorkLength> lengthOf(String tests, Map<String, String> options) {
+        return Optional.ofNullable(options.get("DETSIM_AGENT_CACHE")).filter(named -> !named.isBlank()).map(Path::of)
+                .or(() -> CacheHome.of(options, System.getProperty("user.home")))
+                .map(directory -> WorkLength.in(directory, tests, options));
     }
 
     private static Work of(List<String> tests, Map<String, String> parameters, boolean isShort, boolean seemsQuick) {
-        var length = WorkLength.of(System.getProperty("user.dir") + tests, all(parameters));
+        var length = lengthOf(System.getProperty("user.dir") + tests, all(parameters));
         return new Work(tests.toString(), options(parameters), isShort,
                 length.flatMap(WorkLength::isCheaperWithC1).orElse(seemsQuick),
                 length.map(WorkLength::file).orElse(""));
@@ -55,6 +62,6 @@ public record Work(String tests, OptionValues options, boolean isShort, boolean 
 
     /** Returns whether its JVM should have the race detector's instrumentation. That slows every run, but saves a second JVM. */
     boolean seesRaces() {
-        return isQuick && options.get("detsim.races").filter("off"::equalsIgnoreCase).isEmpty();
+        return isQuick && JvmTuning.detectsRaces(options);
     }
 }

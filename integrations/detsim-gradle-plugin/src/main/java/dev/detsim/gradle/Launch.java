@@ -2,6 +2,9 @@ package dev.detsim.gradle;
 
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.command.UserProperties;
+import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.tuning.JvmTuning;
+import dev.detsim.runner.tuning.WorkLength;
 import java.io.File;
 import java.util.HashMap;
 import java.util.List;
@@ -85,13 +88,18 @@ final class Launch implements Action<Task> {
 
     /** Returns the collector and the compiler for a single seed or a sweep in worlds, unless the build has chosen them. */
     private List<String> tuning(Test test) {
-        var given = test.getAllJvmArgs() + " " + test.getEnvironment().entrySet().stream()
+        var given = String.join(" ", test.getAllJvmArgs()) + " " + test.getEnvironment().entrySet().stream()
                 .filter(variable -> variable.getKey().matches(".*JAVA_.*OPTIONS")).toList();
-        boolean isOneSeed = variables.get().containsKey("DETSIM_SEED") || properties.get().containsKey("detsim.seed");
-        if (given.contains("@") || given.contains("-XX:") || !(isOneSeed || test.getName().equals(WorldsTest.NAME))) {
+        var all = new HashMap<>(OptionValues.texts(test.getSystemProperties()));
+        all.putAll(variables.get());
+        all.putAll(properties.get());
+        var options = new OptionValues(List.of(all));
+        if (!JvmTuning.isOneRun(options) && !test.getName().equals(WorldsTest.NAME)) {
             return List.of();
         }
-        return isOneSeed ? List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1") : List.of("-XX:+UseParallelGC");
+        var length = WorkLength.in(test.getTemporaryDir().toPath(), test.getPath(), all);
+        test.systemProperty(WorkLength.PROPERTY, length.file());
+        return JvmTuning.ofSuite(given, options, length.isCheaperWithC1());
     }
 
     private void start(Test test, File agent) {

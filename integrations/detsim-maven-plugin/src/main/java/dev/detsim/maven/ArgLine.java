@@ -1,7 +1,8 @@
 package dev.detsim.maven;
 
 import dev.detsim.runner.launch.JvmArguments;
-import dev.detsim.runner.launch.JvmTuning;
+import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.tuning.JvmTuning;
 import dev.detsim.runner.upgrade.Jacoco;
 import dev.detsim.runner.upgrade.JvmOptions;
 import java.util.List;
@@ -87,8 +88,8 @@ final class ArgLine {
             Optional<Boolean> isCheaperWithC1) {
         var given = new StringJoiner(" ").add(options);
         JvmArguments.VARIABLES.forEach(name -> given.add(environment.getOrDefault(name, "")));
-        boolean isShort = JvmTuning.isShort(name -> user.getProperty(name, ""));
-        var tuning = JvmTuning.options(given.toString(), isShort, isCheaperWithC1.orElse(isShort));
+        var tuning = JvmTuning.ofSuite(given.toString(),
+                new OptionValues(List.of(OptionValues.texts(user), environment)), isCheaperWithC1);
         return (String.join(" ", tuning) + " " + options).strip();
     }
 }

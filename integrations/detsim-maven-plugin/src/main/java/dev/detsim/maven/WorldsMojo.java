@@ -2,9 +2,10 @@ package dev.detsim.maven;
 
 import dev.detsim.runner.launch.PluginDaemon;
 import dev.detsim.runner.launch.ProofLedger;
-import dev.detsim.runner.launch.WorkLength;
+import dev.detsim.runner.launch.Work;
 import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.tuning.WorkLength;
 import dev.detsim.runner.upgrade.ProjectJvm;
 import dev.detsim.runner.upgrade.ServerModules;
 import java.io.IOException;
@@ -271,7 +272,7 @@ abstract class WorldsMojo extends AbstractMojo {
                 .forEach(variable -> environment.put(variable.getName(), String.valueOf(variable.getValue())));
         var options = new HashMap<>(environment);
         session.getUserProperties().forEach((name, value) -> options.put(name.toString(), value.toString()));
-        var work = WorkLength.of(tested.getBasedir() + " " + runner.goal() + " " + run.id(), options);
+        var work = Work.lengthOf(tested.getBasedir() + " " + runner.goal() + " " + run.id(), options);
         var argLine = ArgLine.tuned(upgrade.argLine(), session.getUserProperties(), environment,
                 work.flatMap(WorkLength::isCheaperWithC1));
         var properties = new TestProperties(session, execution, plugin, runners).of(goalProperties(rows),

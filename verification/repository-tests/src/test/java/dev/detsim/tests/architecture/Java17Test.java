@@ -14,7 +14,8 @@ class Java17Test {
             Set.of("dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.check", "dev.detsim.workload",
                     "dev.detsim.junit", "dev.detsim.junit.engine", "dev.detsim.junit.entry",
                     "dev.detsim.junit.extension", "dev.detsim.runner.command", "dev.detsim.runner.launch",
-                    "dev.detsim.runner.json", "dev.detsim.runner.names", "dev.detsim.runner.upgrade",
+                    "dev.detsim.runner.json", "dev.detsim.runner.names", "dev.detsim.runner.tuning",
+                    "dev.detsim.runner.upgrade",
                     "dev.detsim.core.access",
                     "dev.detsim.core.secret");
     /** The classes whose code for newer JDKs runs only after a check, or only inside a simulation. */

@@ -1,4 +1,4 @@
-package dev.detsim.runner.launch;
+package dev.detsim.runner.tuning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -7,6 +7,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +26,23 @@ class JvmTuningTest {
     void aMeasurementChoosesTheCompiler() {
         assertThat(JvmTuning.options("", false, true)).contains("-XX:TieredStopAtLevel=1");
         assertThat(JvmTuning.options("", true, false)).noneMatch(option -> option.contains("Tiered"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"detsim.enumerate, error-handling, true, true", "DETSIM_SEEDS, 20, true, true",
+        "detsim.seeds, 21, false, false", "detsim.hunt, 1m, false, false", "detsim.races, off, true, false",
+        "detsim.seed, 7, true, false"})
+    void theFirstRunOfASuiteIsTunedByItsOptions(String key, String value, boolean isQuick, boolean seesRaces) {
+        var tuning = JvmTuning.ofSuite("", new OptionValues(List.of(Map.of(key, value))), Optional.empty());
+
+        assertThat(tuning.contains(JvmTuning.ONLY_C1)).isEqualTo(isQuick);
+        assertThat(tuning.contains("-Ddev.detsim.seesRaces=true")).isEqualTo(seesRaces);
+    }
+
+    @Test
+    void aSuiteThatWasSlowWithTheQuickCompilerAlsoLosesTheRaceInstrumentation() {
+        assertThat(JvmTuning.ofSuite("", new OptionValues(List.of()), Optional.of(false)))
+                .noneMatch(option -> option.contains("Tiered") || option.contains("seesRaces"));
     }
 
     @Test

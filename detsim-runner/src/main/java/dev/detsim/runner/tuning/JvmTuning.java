@@ -1,4 +1,4 @@
-package dev.detsim.runner.launch;
+package dev.detsim.runner.tuning;
 
 import dev.detsim.runner.names.OptionValues;
 import java.io.IOException;
@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -71,6 +72,31 @@ public final class JvmTuning {
         return options;
     }
 
+    /**
+     * Returns the options that a build plugin adds to the JVM of a plain suite.
+     *
+     * @param isCheaperWithC1 the result of an earlier run, if there is one
+     */
+    public static List<String> ofSuite(String given, OptionValues options, Optional<Boolean> isCheaperWithC1) {
+        boolean isShort = isShort(name -> options.get(name).orElse(""));
+        var tuning = new ArrayList<>(options(given, isShort, isCheaperWithC1.orElse(hasFewSeedsEach(options))));
+        if (tuning.contains(ONLY_C1) && !isOneRun(options) && detectsRaces(options)) {
+            tuning.add("-D" + SEES_RACES + "=true");
+        }
+        return tuning;
+    }
+
+    /** Returns whether a plain class gets few seeds. Most code of a suite then runs too rarely for the optimizing compiler, whatever its size. */
+    public static boolean hasFewSeedsEach(OptionValues options) {
+        return isOneRun(options) || (options.get("detsim.hunt").isEmpty() && options.get("detsim.seeds")
+                .map(count -> count.matches("\\d{1,2}") && Integer.parseInt(count) <= FEW_SEEDS).orElse(true));
+    }
+
+    /** Returns whether the options leave the race detector on. */
+    public static boolean detectsRaces(OptionValues options) {
+        return options.get("detsim.races").filter("off"::equalsIgnoreCase).isEmpty();
+    }
+
     /** Returns whether these system properties select one seed, or a few seeds of one test class without a search. Unknown properties are empty. */
     public static boolean isShort(UnaryOperator<String> properties) {
         String seeds = properties.apply("detsim.seeds").strip();
@@ -86,13 +112,13 @@ public final class JvmTuning {
      *
      * @param options the names of all system properties, configuration parameters and environment variables
      */
-    static boolean isSmall(List<Method> simulations, Stream<String> options) {
+    public static boolean isSmall(List<Method> simulations, Stream<String> options) {
         return options.noneMatch(JvmTuning::isOption) && !simulations.isEmpty()
                 && simulations.stream().mapToLong(JvmTuning::smallSeeds).sum() <= SMALL_SEEDS;
     }
 
     /** Returns whether the options select one seed or one plan. */
-    static boolean isOneRun(OptionValues options) {
+    public static boolean isOneRun(OptionValues options) {
         return options.get("detsim.seed").isPresent() || options.get("detsim.plan").isPresent();
     }
 
@@ -100,7 +126,7 @@ public final class JvmTuning {
      * Returns whether these simulations have so few seeds that even a cluster or a framework ends before the optimizing compiler pays off. In
      * a daemon, that takes longer, because the project's classes are compiled again for each build.
      */
-    static boolean hasFewSeeds(List<Method> simulations, OptionValues options, boolean isDaemon) {
+    public static boolean hasFewSeeds(List<Method> simulations, OptionValues options, boolean isDaemon) {
         if (isOneRun(options)) {
             return true;
         } else if (simulations.isEmpty() || MORE_WORK.stream().anyMatch(name -> options.get(name).isPresent())) {

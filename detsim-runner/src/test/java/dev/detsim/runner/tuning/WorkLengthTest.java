@@ -1,7 +1,8 @@
-package dev.detsim.runner.launch;
+package dev.detsim.runner.tuning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.launch.Work;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ class WorkLengthTest {
         if (option.length > 0) {
             options.put(option[0], option[1]);
         }
-        return WorkLength.of(tests, options).orElseThrow();
+        return Work.lengthOf(tests, options).orElseThrow();
     }
 
     @ParameterizedTest

@@ -1,6 +1,5 @@
-package dev.detsim.runner.launch;
+package dev.detsim.runner.tuning;
 
-import dev.detsim.agent.CacheHome;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -14,8 +13,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 
 /**
- * The CPU time that the same tests with the same options took the last time, with and without the optimizing compiler. It is kept in
- * detsim's cache, and only decides which compiler the next JVM gets. A missing or damaged file is therefore no error.
+ * The CPU time that the same tests with the same options took the last time, with and without the optimizing compiler. It only
+ * decides which compiler the next JVM gets. A missing or damaged file is therefore no error.
  */
 public final class WorkLength {
     /** The system property with the file in which a JVM records its work. */
@@ -42,20 +41,18 @@ public final class WorkLength {
     }
 
     /**
-     * Returns the record for some tests; empty if there is no cache directory.
+     * Returns the record for some tests in a directory.
      *
      * @param tests   any text that identifies the project, its selected tests and their JVM
      * @param options the system properties, configuration parameters and environment variables
      */
-    public static Optional<WorkLength> of(String tests, Map<String, String> options) {
+    public static WorkLength in(Path directory, String tests, Map<String, String> options) {
         var relevant = new TreeMap<>(options);
         relevant.keySet().removeIf(
                 name -> IRRELEVANT.matcher(name).matches() || !(JvmTuning.isOption(name) || name.equals("test")));
         var name = "work-" + Integer.toHexString(tests.hashCode()) + "-"
                 + Integer.toHexString(relevant.toString().hashCode()) + ".cache";
-        return Optional.ofNullable(options.get("DETSIM_AGENT_CACHE")).filter(named -> !named.isBlank()).map(Path::of)
-                .or(() -> CacheHome.of(options, System.getProperty("user.home")))
-                .map(directory -> new WorkLength(directory.resolve(name)));
+        return new WorkLength(directory.resolve(name));
     }
 
     /** Returns the value for {@link #PROPERTY}. */
