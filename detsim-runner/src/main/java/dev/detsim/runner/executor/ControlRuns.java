@@ -120,7 +120,7 @@ final class ControlRuns implements Controls {
             boolean isCandidate =
                     check.isSweep() ? experiment.passesWithoutLimits() : experiment.failsUndisturbed();
             return (isCandidate ? experiment.cause() : Optional.<String>empty())
-                    .or(() -> Optional.of(HELD_REFERENT).filter(_ -> awaitsHeldReferent(run, test, thrown)));
+                    .or(() -> Optional.of(HELD_REFERENT).filter(_ -> awaitsHeldReferent(run, test, thrown, experiment)));
         }));
     }
 
@@ -141,12 +141,11 @@ final class ControlRuns implements Controls {
     }
 
     /** A world keeps its threads and class loaders even with the collector, so plain JVMs with and without collections have to decide. */
-    private boolean awaitsHeldReferent(RunResult run, String test, Throwable thrown) {
+    private boolean awaitsHeldReferent(RunResult run, String test, Throwable thrown, LimitExperiment experiment) {
         if (!withHeldReferent.contains(test) || trial.subject().plainLaunch().isEmpty()
                 || !failsUndisturbed(run, test, thrown)
-                || outcome(resultsOf(new Variant(run.seed(), false, List.of(Limit.values()))), test,
-                        thrown) != Outcome.SAME_FAILURE
-                || failures(byTest(run)).map(Map.Entry::getKey).anyMatch(companionsOf(test))) {
+                || failures(byTest(run)).map(Map.Entry::getKey).anyMatch(companionsOf(test))
+                || experiment.hasOtherFailureWithoutLimits()) {
             return false;
         }
         var part = Refusals.part(trial.subject(), Set.of(test)).orElse(trial.subject());
@@ -184,7 +183,7 @@ final class ControlRuns implements Controls {
     /** Returns the kind of a reason for which a test cannot be simulated. */
     synchronized Refusal.Kind kindOf(String reason) {
         return upgrades.containsValue(Optional.of(reason)) ? Refusal.Kind.UPGRADE
-                : reason.equals(HELD_REFERENT) ? Refusal.Kind.AGENT
+                : reason.equals(HELD_REFERENT) || reason.equals(LONG_COMPUTATION) ? Refusal.Kind.AGENT
                         : limits.containsValue(Optional.of(reason)) ? Refusal.Kind.LIMIT : Refusal.Kind.CALL;
     }
 

@@ -47,6 +47,12 @@ record LimitExperiment(Runs runs, boolean isCostly) {
         return runs.of(0, true, ALL) == Outcome.PASSED;
     }
 
+    /** Returns whether the seeds of the third rule show a bug behind the limits. */
+    boolean hasOtherFailureWithoutLimits() {
+        return IntStream.range(0, DISTURBED_SEEDS)
+                .anyMatch(distance -> runs.of(distance, true, ALL) == Outcome.OTHER_FAILURE);
+    }
+
     /** Returns whether the failing seed needs no preemption, delay or fault. */
     boolean failsUndisturbed() {
         return failsUndisturbed(0);

@@ -15,7 +15,7 @@ public record Refusal(String reason, Optional<Subject> part, Kind kind) {
         CALL,
         /** A limit of the simulation. */
         LIMIT,
-        /** The test waits for the collection of an object that the agent keeps, even outside a simulation. */
+        /** The test waits for the collection of an object that the agent keeps even outside a simulation, or is too slow with the agent. */
         AGENT,
         /** An upgrade of a build plugin. */
         UPGRADE;
