@@ -91,6 +91,9 @@ record ShortTable(ClosingTable table) {
     private String countSeeds() {
         var stopped =
                 table.in(Section.SOME_SEEDS).stream().filter(row -> row.rank().equals(SummaryRow.STOPPED)).toList();
+        if (!table.in(Section.UNFINISHED).isEmpty()) {
+            return String.format(Locale.ROOT, "%,d sweeps have not had all of their seeds", stopped.size());
+        }
         return String.format(Locale.ROOT, "%,d of %,d sweeps stopped early", stopped.size(),
                 table.in(Section.SOME_SEEDS).size() + table.in(Section.ALL_SEEDS).size())
                 + (stopped.isEmpty() ? "" : String.format(Locale.ROOT, ", %,d of them after one seed",

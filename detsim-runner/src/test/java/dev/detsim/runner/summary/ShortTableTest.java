@@ -72,6 +72,15 @@ class ShortTableTest {
     }
 
     @Test
+    void aRunThatHasNotEndedClaimsNoBudget() {
+        var rows = Stream.concat(Stream.of(new SummaryRow(Section.UNFINISHED, "", 0, "")), Stream.of("A", "B", "C")
+                .map(name -> new SummaryRow(Section.SOME_SEEDS, SummaryRow.STOPPED, name, 1, "1 seed so far")));
+
+        assertThat(new ShortTable(new ClosingTable(rows.toList())).lines(folder))
+                .contains("Seeds so far: 3 sweeps have not had all of their seeds");
+    }
+
+    @Test
     void theRowsOfARunThatHasNotEndedSaySo() throws IOException {
         var file = RowsFile.create(folder);
         file.saveSoFar(
