@@ -46,7 +46,9 @@ final class Closing {
         synchronized (summary) {
             hasUnsaved = !isUrgent && !nextSave.isOver();
             if (!hasUnsaved && !isClosed) {
-                forPlugin.ifPresent(file -> file.saveSoFar(summary.rowsSoFar()));
+                // Gradle kills its test JVM after Ctrl-C, and shows none of its last output.
+                forPlugin.ifPresentOrElse(file -> file.saveSoFar(summary.rowsSoFar()),
+                        () -> owner.filter(Subject::isOrdinary).ifPresent(own -> publish(own, summary.rowsSoFar())));
                 nextSave = Deadline.after(PAUSE, clocks::nanos);
             }
         }
@@ -68,6 +70,7 @@ final class Closing {
             owner = Optional.of(subject);
             lastWords = owner.filter(own -> own.isOrdinary() && forPlugin.isEmpty())
                     .map(_ -> LastWords.of(() -> print(summary.rowsSoFar())));
+            save(true); // Replaces the table of an earlier build.
         }
     }
 
@@ -83,9 +86,12 @@ final class Closing {
     }
 
     private void print(List<SummaryRow> rows) {
-        // Plain tests and simulations each print a table.
-        owner.ifPresent(subject -> new ClosingTable(rows).publish(around.replays().path(subject, 0)
-                .map(stem -> stem.resolveSibling((subject.isOrdinary() ? "" : "simulations-") + ClosingTable.FILE)))
-                .forEach(around.console().err()::println));
+        owner.ifPresent(subject -> publish(subject, rows).forEach(around.console().err()::println));
+    }
+
+    /** Plain tests and simulations each have a table. */
+    private List<String> publish(Subject subject, List<SummaryRow> rows) {
+        return new ClosingTable(rows).publish(around.replays().path(subject, 0)
+                .map(stem -> stem.resolveSibling((subject.isOrdinary() ? "" : "simulations-") + ClosingTable.FILE)));
     }
 }
