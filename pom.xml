@@ -74,14 +74,14 @@
     <slowModule.groups/>
     <!-- A slow module that "mvn verify" compiles sets "maven.test.skip" to this. -->
     <slowModule.skip>true</slowModule.skip>
-    <jacoco.version>0.8.15</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <asm.version>9.11.1</asm.version>
-    <gson.version>2.14.0</gson.version>
-    <bytebuddy.version>1.18.17</bytebuddy.version>
+    <gson.version>2.15.0</gson.version>
+    <bytebuddy.version>1.18.18</bytebuddy.version>
     <junit.version>6.1.3</junit.version>
     <opentest4j.version>1.3.0</opentest4j.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <!-- 1.9.3 exactly: do not update. Test scope only. -->
     <jqwik.version>1.9.3</jqwik.version>
     <!-- detsim-postgres is tested with the first, and detsim-kafka with the second. -->
@@ -90,11 +90,11 @@
     <!-- The PostgreSQL binaries that the build plugins add, for machines without a server. -->
     <zonky.version>17.12.0</zonky.version>
     <assertj.version>3.27.7</assertj.version>
-    <json-schema.version>2.0.8</json-schema.version>
-    <archunit.version>1.5.0</archunit.version>
+    <json-schema.version>3.0.9</json-schema.version>
+    <archunit.version>1.5.1</archunit.version>
     <jspecify.version>1.0.1</jspecify.version>
     <jmh.version>1.37</jmh.version>
-    <errorprone.version>2.53.0</errorprone.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <!-- NullAway checks these packages and their subpackages, with or without @NullMarked. -->
     <lint.packages>dev.detsim,com.example,com.intellij</lint.packages>
@@ -166,8 +166,9 @@
           <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
-            <!-- Else Maven that runs on JDK 25 itself compiles in its own JVM, where the linter may not see the compiler's classes. -->
+            <!-- In Maven's own JVM, the linter may not see the compiler's classes. -->
             <fork>true</fork>
+            <executable>${java.home}/bin/javac</executable>
             <compilerArgs>
               <!-- classfile: warns of annotations that third-party jars were compiled with. -->
               <arg>-Xlint:all,-classfile</arg>
@@ -220,7 +221,7 @@
           </executions>
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
@@ -235,12 +236,13 @@
         </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
+        <!-- Version 3.9 prints two warnings in every module, because it deprecates bsh-property. -->
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.2</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <trimStackTrace>false</trimStackTrace>
             <!-- Tests and the builds that they start behave alike on every machine, and leave no daemon behind. -->
@@ -337,7 +339,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -351,7 +353,6 @@
               <!-- Files that are kept as they were. -->
               <exclude>src/test/resources/**</exclude>
             </excludes>
-            <!-- Those of Google and Palantir cannot read Java 25 when Maven runs on JDK 17. -->
             <eclipse>
               <file>${maven.multiModuleProjectDirectory}/build/eclipse-format.xml</file>
             </eclipse>
@@ -378,13 +379,21 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.3.0</version>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
         <executions>
           <execution>
-            <id>this-build-needs-an-installed-JDK-25--see-CONTRIBUTING.md</id>
-            <goals><goal>select-jdk-toolchain</goal></goals>
-            <configuration><version>[25,26)</version></configuration>
+            <goals><goal>enforce</goal></goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion><version>[3.10,)</version></requireMavenVersion>
+                <requireJavaVersion>
+                  <version>[25,26)</version>
+                  <message>Maven runs on JDK [${java.version}]: expected 25. Set JAVA_HOME to a JDK 25 while you build detsim.</message>
+                </requireJavaVersion>
+              </rules>
+            </configuration>
           </execution>
         </executions>
       </plugin>
@@ -501,7 +510,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution><goals><goal>jar-no-fork</goal></goals></execution>
             </executions>
@@ -545,7 +554,7 @@
           <plugin>
             <groupId>org.cyclonedx</groupId>
             <artifactId>cyclonedx-maven-plugin</artifactId>
-            <version>2.9.1</version>
+            <version>2.9.3</version>
             <executions>
               <execution><phase>package</phase><goals><goal>makeBom</goal></goals></execution>
             </executions>

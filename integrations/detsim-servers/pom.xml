@@ -20,7 +20,7 @@
     <maven.compiler.testRelease>25</maven.compiler.testRelease>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <javadoc.files>dev/detsim/servers/*.java</javadoc.files>
-    <cc>/usr/bin/cc</cc>
+    <cc>cc</cc>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId></dependency>

@@ -89,7 +89,7 @@
                 <phase>verify</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-classpath</argument>
                     <classpath/>
@@ -117,7 +117,7 @@
                 <phase>verify</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
-                  <executable>java</executable>
+                  <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-classpath</argument>
                     <classpath/>

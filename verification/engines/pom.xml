@@ -62,12 +62,12 @@
           </compilerArgs>
         </configuration>
       </plugin>
-      <!-- The samples in other languages use the Java class Samples. Their compilers have to read its class file, so they run in the toolchain's JDK. -->
+      <!-- The samples in other languages use the Java class Samples. Their compilers have to read its class file, so they run in the build's JDK. -->
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <configuration>
-          <executable>java</executable>
+          <executable>${java.home}/bin/java</executable>
           <classpathScope>test</classpathScope>
         </configuration>
         <executions>

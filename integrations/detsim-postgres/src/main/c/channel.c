@@ -53,7 +53,7 @@ void report(enum report_kind kind, int64_t value, const void *bytes, size_t leng
     }
 }
 
-_Noreturn void fail(const char *why) {
+[[noreturn]] void fail(const char *why) {
     report(FAILED, 0, why, strlen(why));
     _exit(2);
 }

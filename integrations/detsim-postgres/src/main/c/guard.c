@@ -3,7 +3,7 @@
 
 static int is_own_directory;
 
-static _Noreturn void refuse(const char *why, const char *what) {
+[[noreturn]] static void refuse(const char *why, const char *what) {
     fprintf(stderr, "detsim: the lockstep library refuses to run: %s [%s]\n", why, what);
     _exit(1);
 }

@@ -73,7 +73,7 @@ void exchange(void);
 void report(enum report_kind kind, int64_t value, const void *bytes, size_t length);
 void park(int64_t deadline, const char *reason);
 int64_t ask_for_delay(void);
-_Noreturn void fail(const char *why);
+[[noreturn]] void fail(const char *why);
 
 /* waiting.c */
 void share_helper_state(void);

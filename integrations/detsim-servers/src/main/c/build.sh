@@ -9,6 +9,6 @@ esac
 [ ! -e "$output/tracer" ] || [ -n "$(find . -newer "$output/tracer")" ] || exit 0
 mkdir -p "$output" "$work"
 echo '#include <sys/syscall.h>' | "$cc" -dM -E - | sed -n 's/^#define __NR_\([a-z0-9_]*\) \([0-9]*\)$/[\2] = "\1",/p' | sort >"$work/call_names.h"
-set -- -std=gnu11 -D_GNU_SOURCE -O2 -Wall -Wextra -Werror -s
+set -- -std=gnu23 -D_GNU_SOURCE -O2 -Wall -Wextra -Werror -s
 "$cc" "$@" -shared -fPIC -o "$output/random-device.so" preload/random_device.c
 "$cc" "$@" -I"$work" -o "$output/tracer" ./*.c clock.S -ldl

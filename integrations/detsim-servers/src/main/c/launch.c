@@ -25,7 +25,7 @@ static void set_limit(int resource, rlim_t wanted) {
 }
 
 /* Runs in the child. Until it has stopped, its exit status is an error number. */
-static _Noreturn void become_program(char **variables, char **command, int output, pid_t tracer) {
+[[noreturn]] static void become_program(char **variables, char **command, int output, pid_t tracer) {
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) || getppid() != tracer || chdir("home")) _exit(errno);
     dup2(open("/dev/null", O_RDONLY | O_CLOEXEC), STDIN_FILENO);
     dup2(output, STDOUT_FILENO);

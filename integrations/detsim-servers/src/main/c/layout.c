@@ -33,7 +33,7 @@ typedef struct {
     int count;
 } Layout;
 
-static _Noreturn void refuse_layout(void) {
+[[noreturn]] static void refuse_layout(void) {
     refuse("set the sysctl vm.legacy_va_layout to 0", "a process on a system with an unusual layout of addresses");
 }
 

@@ -21,7 +21,7 @@ struct page {
     int64_t limit;       /* the time after which the simulation must catch up */
     char paths[2][PATH_MAX];
     struct loan loan;
-    _Alignas(4096) char code[4096];
+    alignas(4096) char code[4096];
     char vdso[8 * 4096]; /* a copy of the kernel's, whose functions jump to the code */
 };
 #define PAGE ((struct page *) PAGE_ADDRESS)

@@ -33,7 +33,7 @@ static bool has_jvm_gone(void) {
 }
 
 /* While a thread runs, the tracer is only in ptrace or waitpid, so the handler can use stdio. */
-static void on_tick(int signal __attribute__((unused))) {
+static void on_tick(int) {
     int error = errno;
     Thread *t = running;
     if (!t) {

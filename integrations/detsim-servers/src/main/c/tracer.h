@@ -10,7 +10,6 @@
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
-#include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -102,7 +101,7 @@ extern uint32_t host_address;
 
 /* frames.c */
 void send_frame(struct frame, const void *bytes);
-_Noreturn void refuse(const char *remedy, const char *format, ...) __attribute__((format(printf, 2, 3)));
+[[noreturn]] void refuse(const char *remedy, const char *format, ...) __attribute__((format(printf, 2, 3)));
 #define unsupported(...) refuse("turn off the server's feature that needs it", __VA_ARGS__)
 long checked(long result, const char *action);
 int open_output(void);

@@ -3,7 +3,6 @@
 
 #include <ifaddrs.h>
 #include <netinet/tcp.h>
-#include <stdbool.h>
 
 static struct sockaddr_in server;
 

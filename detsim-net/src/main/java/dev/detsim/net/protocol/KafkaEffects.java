@@ -92,13 +92,15 @@ public final class KafkaEffects implements EffectProtocol {
 
     /** Reads the body of a request, and returns the reader of its response. */
     private Consumer<KafkaMessage> read(short api, int version, KafkaMessage request, Consumer<SideEffect> effects) {
-        if (api == PRODUCE) {
-            return produce(version, request, effects);
-        } else if (api == METADATA) {
-            return response -> readTopicIds(version, response);
-        } else if (api == OFFSET_COMMIT) {
-            return response -> readOffsetCommit(version, response, effects);
-        }
+        return switch (api) {
+            case PRODUCE -> produce(version, request, effects);
+            case METADATA -> response -> readTopicIds(version, response);
+            case OFFSET_COMMIT -> response -> readOffsetCommit(version, response, effects);
+            default -> readTransaction(api, request, effects);
+        };
+    }
+
+    private Consumer<KafkaMessage> readTransaction(short api, KafkaMessage request, Consumer<SideEffect> effects) {
         String transaction = request.string();
         if (api == TXN_OFFSET_COMMIT) {
             return _ -> afterCommit(transaction, () -> effects.accept(ACKNOWLEDGEMENT));

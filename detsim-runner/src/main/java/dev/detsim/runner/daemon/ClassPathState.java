@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -64,14 +65,12 @@ final class ClassPathState {
 
     /** A class loader ignores a file that is no jar. */
     private static Set<String> packagesOf(Path jar) {
-        var found = new HashSet<String>();
         try (var zip = new ZipFile(jar.toFile())) {
-            zip.stream().map(ZipEntry::getName).filter(ClassPathState::isClass)
-                    .forEach(name -> found.add(packageOf(name)));
+            return zip.stream().map(ZipEntry::getName).filter(ClassPathState::isClass).map(ClassPathState::packageOf)
+                    .collect(Collectors.toUnmodifiableSet());
         } catch (IOException noJar) {
             return Set.of();
         }
-        return found;
     }
 
     private static boolean isClass(String name) {

@@ -120,7 +120,8 @@ final class ControlRuns implements Controls {
             boolean isCandidate =
                     check.isSweep() ? experiment.passesWithoutLimits() : experiment.failsUndisturbed();
             return (isCandidate ? experiment.cause() : Optional.<String>empty())
-                    .or(() -> Optional.of(HELD_REFERENT).filter(_ -> awaitsHeldReferent(run, test, thrown, experiment)));
+                    .or(() -> Optional.of(HELD_REFERENT)
+                            .filter(_ -> awaitsHeldReferent(run, test, thrown, experiment)));
         }));
     }
 

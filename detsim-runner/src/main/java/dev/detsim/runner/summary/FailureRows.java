@@ -56,7 +56,7 @@ final class FailureRows {
                 .forEach(row -> lines.add(new Line("  " + row.name(),
                         (row.rank().charAt(0) == first.rank().charAt(0) ? row.frequency() : row.text())
                                 + (hasReport(row) ? "  (has the report)" : ""))));
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static boolean hasReport(SummaryRow row) {

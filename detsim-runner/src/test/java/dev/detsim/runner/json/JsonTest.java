@@ -3,11 +3,9 @@ package dev.detsim.runner.json;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.coverage.Coverage;
 import dev.detsim.runner.coverage.StopReason;
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.Arrays;
@@ -25,6 +23,7 @@ import net.jqwik.api.constraints.StringLength;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.ObjectMapper;
 
 class JsonTest {
     private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
@@ -52,7 +51,7 @@ class JsonTest {
     }
 
     @Test
-    void jsonForAScriptHasNoMarkupOrLineSeparatorsButTheSameValue() throws IOException {
+    void jsonForAScriptHasNoMarkupOrLineSeparatorsButTheSameValue() {
         var value = Map.of("</script>", "<!--<script>\\<\u2028\u2029");
         var text = Json.forScript(value);
         assertThat(text).doesNotContain("<", "\u2028", "\u2029");
@@ -60,7 +59,7 @@ class JsonTest {
     }
 
     @Property(tries = 300, seed = "1", edgeCases = EdgeCasesMode.NONE)
-    void everybodyReadsWhatWasWritten(@ForAll("values") Object value) throws IOException {
+    void everybodyReadsWhatWasWritten(@ForAll("values") Object value) {
         var text = Json.write(value);
         var whole = HALF_PAIR.matcher(OTHERS.writeValueAsString(value)).replaceAll("\uFFFD");
         assertThat(Json.read(text))

@@ -47,6 +47,6 @@ final class ShardEvents {
             }
         }
         position += start;
-        return events;
+        return List.copyOf(events);
     }
 }

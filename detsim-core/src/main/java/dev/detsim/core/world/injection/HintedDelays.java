@@ -58,7 +58,7 @@ final class HintedDelays {
         if (here != null) {
             takePlaced(List.of(t.process.host().name()), here, due);
         }
-        return due;
+        return List.copyOf(due);
     }
 
     /** Returns the test of whether a hint names the access that a thread is about to count; null if no hint names the thread. */

@@ -52,7 +52,8 @@ public final class Machine {
     /** Returns the path of the program in src/test/c. Call it outside the simulation. */
     static synchronized String probe() throws IOException, InterruptedException {
         if (!isCompiled) {
-            assertThat(real(Path.of("src/test/c"), System.getProperty("cc"), "-D_GNU_SOURCE", "-O1", "-Wall", "-Wextra",
+            assertThat(real(Path.of("src/test/c"), System.getProperty("cc"), "-std=gnu23", "-D_GNU_SOURCE", "-O1",
+                    "-Wall", "-Wextra",
                     "-rdynamic", "-pthread", "-o", PROBE.toString(), "probe.c", "threads.c", "network.c", "files.c",
                     "-ldl"))
                     .isEmpty();

@@ -82,6 +82,7 @@ final class Findings {
         private boolean isDone;
 
         @Test
+        @SuppressWarnings("WaitNotInLoop") // That is the bug.
         synchronized void waitsForTheWorker() throws InterruptedException {
             new Thread(this::finish).start();
             wait();
