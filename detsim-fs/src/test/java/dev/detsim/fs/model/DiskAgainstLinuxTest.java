@@ -29,12 +29,18 @@ class DiskAgainstLinuxTest {
             Disk disk = Disks.empty();
             Both both = new Both(disk, real);
             for (DiskCall call : Stream.concat(BEFORE.stream(), calls.stream()).toList()) {
-                assertThat(call.onDisk(both)).as(call + " of " + calls).isEqualTo(call.onLinux(both));
+                assertThat(call.onDisk(both)).as(call + " of " + calls).isEqualTo(onLinux(call, both));
             }
             assertThat(both.diskTree()).as("after " + calls).isEqualTo(both.linuxTree());
         } finally {
             delete(real);
         }
+    }
+
+    /** A call that fails with EAGAIN has had no effect, and says nothing about the directory. */
+    private static String onLinux(DiskCall call, Both both) throws IOException {
+        String result = call.onLinux(both);
+        return result.equals("Resource temporarily unavailable") ? call.onLinux(both) : result;
     }
 
     private static void delete(Path real) throws IOException {

@@ -180,6 +180,7 @@ final class Execution {
         return listed.getOrDefault(simulation, List.of());
     }
 
+    @SuppressWarnings("IfChainToSwitch") // This class is compiled for Java 17.
     private void execute(TestDescriptor descriptor) {
         if (descriptor instanceof SimulationDescriptor simulation) {
             runOrSkip(simulation);
