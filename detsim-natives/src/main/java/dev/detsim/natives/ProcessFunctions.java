@@ -66,6 +66,11 @@ final class ProcessFunctions {
         if (value == null) {
             return 0;
         }
+
+    /** A node is never a set-user-ID process. GCC 16's C++ library calls this while it loads. */
+    static long secureGetenv(long name) {
+        return getenv(name);
+    }
         return MemoryFunctions.copy(value);
     }
 

@@ -119,7 +119,8 @@ class GradleBuildsTest {
         var build = new BuildShell(copy("settings", folder, gradle));
 
         assertThat(build.run("./gradlew :configured:test :configured:detsimTest")).contains("BUILD SUCCESSFUL",
-                "SettingsTest.countsSeeds: ran 3 of 3 seeds", "SettingsTest: ran 3 of 3 seeds");
+                "SettingsTest.countsSeeds: ran 3 of 3 seeds", "OwnCheck.showsItsSettings: ran 3 of 3 seeds",
+                "SettingsTest: complete after seed 0");
         Path simulated = folder.resolve("configured/build/test-results/detsimTest");
         assertThat(simulated.toFile().list()).containsExactlyInAnyOrder("binary", "TEST-SettingsTest.xml",
                 "TEST-OwnCheck.xml");
@@ -192,7 +193,7 @@ class GradleBuildsTest {
                 .run(WITH_INIT_SCRIPT + ":enforced:detsimTest :reproducible:detsimTest");
 
         assertThat(output).contains("BUILD SUCCESSFUL")
-                .containsPattern("(?s)(VersionTest: ran 2 of 2 seeds.*){2}");
+                .containsPattern("(?s)(VersionTest: complete after seed 0.*){2}");
     }
 
     /** Each test of the table prints the settings that it sees. */

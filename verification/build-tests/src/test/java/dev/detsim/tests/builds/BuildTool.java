@@ -13,7 +13,7 @@ enum BuildTool {
 
     static final String PASSWORD = "opensesame";
     /** The value without which the project skips its tests, quoted for a shell. */
-    private static final String SIGN = "'it'\\''s \"open\" -Pnow!\n$HOME ${user.dir} `id` \\ *'";
+    private static final String SIGN = "'it'\\''s \"open\" -Pnow!\n$HOME ${project.version} `id` \\ *'";
 
     boolean isGradle() {
         return this == GRADLE || this == GRADLE_PLUGIN;

@@ -19,7 +19,7 @@ class Scenarios {
 
     private static void assumeConfigured() {
         assumeTrue(Boolean.getBoolean("shop.open"));
-        assumeTrue("it's \"open\" -Pnow!\n$HOME ${user.dir} `id` \\ *".equals(System.getProperty("shop.sign")));
+        assumeTrue("it's \"open\" -Pnow!\n$HOME ${project.version} `id` \\ *".equals(System.getProperty("shop.sign")));
     }
 
     static void sell() throws Exception {
