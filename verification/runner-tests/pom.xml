@@ -39,8 +39,8 @@
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>5.18.1</version><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <!-- For SharedWorldTest. -->
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>7.0.8</version><scope>test</scope></dependency>
-    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>7.0.8</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>7.1.1</version><scope>test</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>7.1.1</version><scope>test</scope></dependency>
   </dependencies>
   <build>
     <plugins>

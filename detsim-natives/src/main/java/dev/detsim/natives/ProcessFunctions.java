@@ -66,12 +66,12 @@ final class ProcessFunctions {
         if (value == null) {
             return 0;
         }
+        return MemoryFunctions.copy(value);
+    }
 
     /** A node is never a set-user-ID process. GCC 16's C++ library calls this while it loads. */
     static long secureGetenv(long name) {
         return getenv(name);
-    }
-        return MemoryFunctions.copy(value);
     }
 
     /** What is to be done when the process ends is not done: its memory is gone by then. */

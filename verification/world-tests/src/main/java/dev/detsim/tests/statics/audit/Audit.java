@@ -49,7 +49,8 @@ public final class Audit {
         List<String> all = List.of(arguments);
         audit.load(new ClassPath(all.stream().filter(word -> !word.startsWith(AFTER)).toList()).classes());
         audit.initializeInWorld();
-        audit.fields().forEach(audit.arrays::remember);
+        audit.fields().stream().filter(PrivateArrays::contains)
+                .filter(field -> failure(field.getDeclaringClass()).isEmpty()).forEach(audit.arrays::remember);
         all.stream().filter(word -> word.startsWith(AFTER)).forEach(word -> inNodes(word.substring(AFTER.length())));
         audit.initialize();
         audit.walk();
