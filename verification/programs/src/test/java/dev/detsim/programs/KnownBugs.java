@@ -13,7 +13,9 @@ final class KnownBugs {
     private static final Pattern TORN_COMMIT = Pattern
             .compile(ProgramRuns.FAILED
                     + ".* jetbrains\\.exodus\\.[\\w.]+: Unexpected (root page|loggable) type: -128\\b.*");
-    /** About one seed in 100 has that failure. A simulated disk that lost fsynced data would cause it far more often. */
+    /** Xodus does not open if a power failure has left zeros in place of the first write to a log file. */
+    private static final String EMPTY_START = "jetbrains.exodus.ExodusException: Bad compressed number";
+    /** About one seed in 100 has each failure. A simulated disk that lost fsynced data would cause them far more often. */
     private static final int SEEDS_PER_FAILURE = 25;
 
     private KnownBugs() {
@@ -26,7 +28,8 @@ final class KnownBugs {
     }
 
     private static boolean isKnown(ProgramRun run) {
-        return run.program().equals("Xodus") && TORN_COMMIT.matcher(run.result()).matches()
+        return run.program().equals("Xodus")
+                && (TORN_COMMIT.matcher(run.result()).matches() || run.result().endsWith(EMPTY_START))
                 && !run.result().contains(ProgramRuns.LEFTOVER);
     }
 }

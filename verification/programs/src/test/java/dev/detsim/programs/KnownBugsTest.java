@@ -24,6 +24,14 @@ class KnownBugsTest {
     }
 
     @Test
+    void aLogFileThatStartsWithZerosIsKnownInOneOfTwoSeeds() {
+        var zeros = run("Xodus", UNCAUGHT + "jetbrains.exodus.ExodusException: Bad compressed number");
+
+        assertThat(KnownBugs.in(List.of(run("Xodus", "[1, 2]"), zeros))).containsExactly(1);
+        assertThat(KnownBugs.in(List.of(zeros, zeros))).isEmpty();
+    }
+
+    @Test
     void otherFailuresAreNotKnown() {
         assertThat(List.of(run("Tape", TORN), run("Xodus", TORN.replace("-128", "7")),
                 run("Xodus", UNCAUGHT + "org.opentest4j.AssertionFailedError: [after 7 changes and a loss of power]"),
