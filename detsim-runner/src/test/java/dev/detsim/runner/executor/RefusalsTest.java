@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
-import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.Named;
+import dev.detsim.runner.Ordinary;
 import dev.detsim.runner.finding.Baseline;
 import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.finding.Triggers;
@@ -22,23 +22,6 @@ import org.junit.jupiter.api.Test;
 class RefusalsTest {
     private static final Subject ORDINARY = new Ordinary(RefusalsTest.class);
     private static final Throwable PROGRAM = new EscapeError("java.lang.ProcessBuilder.start()", "run a node");
-
-    private record Ordinary(Class<?> type) implements Subject {
-        @Override
-        public Optional<String> method() {
-            return Optional.empty();
-        }
-
-        @Override
-        public SimBody body() {
-            return Named.of(type, "").body();
-        }
-
-        @Override
-        public boolean isOrdinary() {
-            return true;
-        }
-    }
 
     @Test
     void callThatIsNotSimulatedIsNamed() {

@@ -14,6 +14,7 @@ import dev.detsim.core.trace.Printed;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.Named;
+import dev.detsim.runner.ReplaysAt;
 import dev.detsim.runner.jvm.Replays;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.sweep.Subject;
@@ -53,19 +54,6 @@ class ConsoleReportTest {
 
     @TempDir
     private Path directory;
-
-    /** Gives every seed the same path. */
-    private record ReplaysAt(Path base) implements Replays {
-        @Override
-        public Optional<Path> leave(Subject test, long seed, List<String> settings) {
-            return Optional.empty();
-        }
-
-        @Override
-        public Optional<Path> path(Subject test, long seed) {
-            return Optional.of(base);
-        }
-    }
 
     @Test
     void theConsoleHasAtMostFiftyLinesHoweverTheErrorIsPrinted() {

@@ -3,9 +3,9 @@ package dev.detsim.runner.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.RunResult;
-import dev.detsim.SimBody;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.Named;
+import dev.detsim.runner.Ordinary;
 import dev.detsim.runner.jvm.Codec;
 import dev.detsim.runner.sweep.Subject;
 import dev.detsim.tests.runner.Samples;
@@ -17,25 +17,6 @@ import org.junit.jupiter.api.Test;
 
 class MissingServersTest {
     private static final Subject SIMULATION = Named.of(Samples.Outcomes.class, "chosen");
-
-    /** A class of ordinary tests. */
-    private record Ordinary(Class<?> type) implements Subject {
-        @Override
-        public Optional<String> method() {
-            return Optional.empty();
-        }
-
-        @Override
-        public SimBody body() {
-            return _ -> {
-            };
-        }
-
-        @Override
-        public boolean isOrdinary() {
-            return true;
-        }
-    }
 
     @Test
     void ordinaryTestMayBeLeftOut() throws Exception {
