@@ -1,7 +1,6 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
-import java.util.function.Consumer;
 
 /** The hooks of JDBC. */
 public final class DetsimJdbcHooks {
@@ -10,11 +9,18 @@ public final class DetsimJdbcHooks {
 
     /** Passes a connection that the program has obtained to the world's observer, if there is one. */
     public static @Nullable Object connected(@Nullable Object connection) {
-        DetsimWorld world = DetsimWorld.current();
-        Consumer<Object> observer = world == null ? null : world.onConnection;
+        DetsimObserver observer = DetsimObserver.current();
         if (observer != null && connection != null) {
-            observer.accept(connection);
+            observer.connected(connection);
         }
         return connection;
+    }
+
+    /** Called before a call that needs the database, which the observer can make fail. The receiver is null for a static method. */
+    public static void calls(@Nullable Object receiver, String method) throws Exception {
+        DetsimObserver observer = DetsimObserver.current();
+        if (observer != null) {
+            observer.callsJdbc(receiver, method);
+        }
     }
 }

@@ -22,6 +22,7 @@ final class DetsimOwnedLocks {
                 locks = larger;
             }
             locks[size++] = lock;
+            DetsimObserverHooks.acquired(true, lock, "lock");
         }
     }
 
@@ -30,6 +31,7 @@ final class DetsimOwnedLocks {
             if (locks[i] == lock) {
                 locks[i] = locks[--size];
                 locks[size] = null;
+                DetsimObserverHooks.releases(lock);
                 return;
             }
         }

@@ -2,6 +2,7 @@ package dev.detsim.agent.start;
 
 import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.OwnClasses;
+import dev.detsim.agent.rewrite.ObserverHooks.Part;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
 import java.io.File;
 import java.net.URL;
@@ -11,6 +12,7 @@ import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Origins {
     private static final String MARKER = "detsim-not-under-test";
+    private static final Pattern MAIN_OUTPUT = Pattern.compile(".*(/target/classes/|/main/|(?<!tests|fixtures)\\.jar)");
     private static final Map<String, Boolean> MARKED_JARS = new ConcurrentHashMap<>();
 
     /** The paths of jars, by those in their URLs. */
@@ -29,8 +32,16 @@ final class Origins {
 
     static Origin of(@Nullable ClassLoader loader, @Nullable ProtectionDomain domain, String name) {
         String jar = jarOf(domain);
-        return new Origin(loader, OwnClasses.contain(domain) || isCopyOfOwn(domain, name),
+        return new Origin(loader, partOf(domain, name),
                 jar.isEmpty() || !MARKED_JARS.computeIfAbsent(jar, Origins::hasMarker), jar);
+    }
+
+    private static Part partOf(@Nullable ProtectionDomain domain, String name) {
+        if (domain != null && OwnClasses.contain(domain)) {
+            String output = domain.getCodeSource().getLocation().getPath();
+            return MAIN_OUTPUT.matcher(output).matches() ? Part.MAIN : Part.TESTS;
+        }
+        return isCopyOfOwn(domain, name) ? Part.TESTS : Part.LIBRARY;
     }
 
     /** A framework such as Quarkus transforms some of the project's classes, and defines them from memory, without a location. */

@@ -5,6 +5,8 @@ import dev.detsim.agent.rewrite.ClassSites;
 import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.Gap;
 import dev.detsim.agent.rewrite.MethodReferences;
+import dev.detsim.agent.rewrite.ObserverHooks;
+import dev.detsim.agent.rewrite.ObserverHooks.Part;
 import dev.detsim.agent.rewrite.PollingLoops;
 import dev.detsim.agent.rewrite.RaceFallbacks;
 import dev.detsim.agent.rewrite.RaceHooks;
@@ -31,10 +33,11 @@ final class ClassPoints {
      * How a class is to be rewritten.
      *
      * @param level        the points of the class
+     * @param part         what the class is to the project
      * @param earlyMonitors the names of the synchronized methods of the project's classes that were loaded before the agent
      * @param fallbacks    the methods that have been too large
      */
-    record Request(AccessLevel level, Set<String> earlyMonitors, Fallbacks fallbacks) {
+    record Request(AccessLevel level, Part part, Set<String> earlyMonitors, Fallbacks fallbacks) {
     }
 
     ClassPoints(Site site, Request request) {
@@ -136,6 +139,11 @@ final class ClassPoints {
             names.addInitialization();
         }
         siteNames = names.table();
+        for (MethodNode method : withPoints) {
+            // The hooks must not make a method too large for its points.
+            changed |= ObserverHooks.insert(site.node(), method,
+                    method.instructions.size() <= LONG ? request.part() : Part.LIBRARY);
+        }
         return changed;
     }
 

@@ -4,6 +4,7 @@ import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.Gap;
+import dev.detsim.agent.rewrite.ObserverHooks.Part;
 import dev.detsim.agent.statics.StaticsRewriter.Rewritten;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,11 +56,15 @@ public final class StaticsTransformer {
      * Where a class comes from.
      *
      * @param loader the loader, or null for that of the JVM
-     * @param isOwn  whether it is one of the project itself, and of none of its libraries
+     * @param part   what it is to the project
      * @param isUnderTest false for a class of a server that the test only uses, which gets no scheduling points
      * @param jar    the path of its jar; empty if it has none
      */
-    public record Origin(@Nullable ClassLoader loader, boolean isOwn, boolean isUnderTest, String jar) {
+    public record Origin(@Nullable ClassLoader loader, Part part, boolean isUnderTest, String jar) {
+        /** Returns whether it is one of the project itself, and of none of its libraries. */
+        public boolean isOwn() {
+            return part != Part.LIBRARY;
+        }
     }
 
     /**
@@ -124,7 +129,7 @@ public final class StaticsTransformer {
         if (redefined && loadedBefore.contains(name)) {
             return rewriteEarly(from, known, level, name, classFile);
         }
-        StaticsCache.Entry entry = entry(cache.of(from.jar()), known, level, name, classFile);
+        StaticsCache.Entry entry = entry(from, known, level, name, classFile);
         if (entry.holder() != null && !redefined) {
             define(loader, Names.holder(name), entry.holder());
         }
@@ -155,7 +160,7 @@ public final class StaticsTransformer {
         Facts facts = known.facts();
         // A generated class gets no points if it is loaded later either. The calls of an annotation's proxy depend on JUnit's caches.
         boolean isGenerated = facts.classes().get(name) == null;
-        return reported(finished(isLeftOut || isGenerated ? AccessLevel.NONE : level, name, classFile,
+        return reported(finished(isLeftOut || isGenerated ? AccessLevel.NONE : level, from.part(), name, classFile,
                 request -> StaticsRewriter.rewriteCode(facts, model(facts, name, classFile), classFile, request)));
     }
 
@@ -175,17 +180,17 @@ public final class StaticsTransformer {
             found.gaps().forEach(gaps);
             return found.classFile();
         }
-        Rewritten made = finished(AccessLevel.NONE, name, classFile, request -> UNCHANGED);
+        Rewritten made = finished(AccessLevel.NONE, Part.LIBRARY, name, classFile, request -> UNCHANGED);
         if (made.classFile() != null) {
             cache.put(KEPT + name, classFile, Set.of(), NO_OTHERS, made);
         }
         return reported(made);
     }
 
-    private StaticsCache.Entry entry(StaticsCache cache, Loader known, AccessLevel level, String name,
-            byte[] classFile) {
+    private StaticsCache.Entry entry(Origin from, Loader known, AccessLevel level, String name, byte[] classFile) {
+        StaticsCache cache = this.cache.of(from.jar());
         boolean mayCallEarly = !earlyMonitors.isEmpty() && Relevance.mentions(classFile, earlyMonitors);
-        String kept = level.nameInCache(name) + (mayCallEarly ? "@" + earlyMonitors.hashCode() : "");
+        String kept = level.nameInCache(name) + from.part().mark() + (mayCallEarly ? "@" + earlyMonitors.hashCode() : "");
         StaticsCache.Entry before = known.made.get(kept);
         if (before != null && before.isOf(classFile)) {
             return before;
@@ -193,7 +198,7 @@ public final class StaticsTransformer {
         StaticsCache.Entry entry = cache.find(kept, classFile, known.store::fingerprint);
         if (entry == null) {
             Facts facts = known.facts();
-            Rewritten made = finished(level, name, classFile,
+            Rewritten made = finished(level, from.part(), name, classFile,
                     request -> StaticsRewriter.rewrite(facts, model(facts, name, classFile), classFile, request));
             entry = cache.put(kept, classFile, facts.classes().asked(), known.store::fingerprint, made);
         }
@@ -202,11 +207,11 @@ public final class StaticsTransformer {
     }
 
     /** Applies a rewriting and then the table. Both are repeated with fallbacks until the class fits into a class file. */
-    private Rewritten finished(AccessLevel level, String name, byte[] classFile,
+    private Rewritten finished(AccessLevel level, Part part, String name, byte[] classFile,
             Function<ClassPoints.Request, Rewritten> first) {
         Fallbacks fallbacks = new Fallbacks(name);
         return fallbacks.retry(() -> {
-            Rewritten own = first.apply(new ClassPoints.Request(level, earlyMonitors, fallbacks));
+            Rewritten own = first.apply(new ClassPoints.Request(level, part, earlyMonitors, fallbacks));
             byte[] more = next.rewrite(name, own.classFile() == null ? classFile : own.classFile(), fallbacks);
             List<String> notes = new ArrayList<>(own.gaps());
             notes.addAll(fallbacks.gaps());
@@ -217,7 +222,7 @@ public final class StaticsTransformer {
 
     /** The same for a hidden class, which has no name that others could use: its own statics stay. */
     public byte @Nullable [] rewriteHidden(@Nullable ClassLoader loader, String name, byte[] classFile) {
-        return reported(finished(AccessLevel.NONE, name, classFile, request -> loader == null || ignored.test(name)
+        return reported(finished(AccessLevel.NONE, Part.LIBRARY, name, classFile, request -> loader == null || ignored.test(name)
                 ? UNCHANGED
                 : StaticsRewriter.rewrite(of(loader).facts(), ModelReader.read(classFile, true), classFile, request)));
     }

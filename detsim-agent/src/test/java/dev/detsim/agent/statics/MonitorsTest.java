@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.Fallbacks;
+import dev.detsim.agent.rewrite.ObserverHooks.Part;
 import java.lang.invoke.MethodHandles;
 import java.util.Objects;
 import java.util.Set;
@@ -53,7 +54,7 @@ class MonitorsTest {
         Facts facts = new Facts(new Hierarchy(new ClassStore(source), new TreeSet<>()), new Facts.Answers());
         return Objects.requireNonNull(
                 StaticsRewriter.rewrite(facts, ModelReader.read(classFile, false), classFile,
-                        new ClassPoints.Request(AccessLevel.NONE, Set.of(), new Fallbacks("any")))
+                        new ClassPoints.Request(AccessLevel.NONE, Part.LIBRARY, Set.of(), new Fallbacks("any")))
                         .classFile());
     }
 

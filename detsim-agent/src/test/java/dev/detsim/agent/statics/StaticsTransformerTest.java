@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.Gap;
+import dev.detsim.agent.rewrite.ObserverHooks.Part;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ class StaticsTransformerTest {
                             throw new MethodTooLargeException(name, "large", "()V", 70_000);
                         }
                         return new byte[] {9};
-                    }, gaps::add).rewrite(new StaticsTransformer.Origin(null, false, true, ""), "a/B", false, PROXY);
+                    }, gaps::add).rewrite(new StaticsTransformer.Origin(null, Part.LIBRARY, true, ""), "a/B", false, PROXY);
             stored.store();
         }
         assertThat(rewritten).containsExactly("a/B");
@@ -87,6 +88,6 @@ class StaticsTransformerTest {
                 (n, bytes, fallbacks) -> {
                     rewritten.add(n);
                     return new byte[] {9};
-                }, gap -> {}).rewrite(new StaticsTransformer.Origin(null, false, true, ""), name, false, classFile);
+                }, gap -> {}).rewrite(new StaticsTransformer.Origin(null, Part.LIBRARY, true, ""), name, false, classFile);
     }
 }

@@ -13,6 +13,10 @@ public interface Calls {
     Calls NONE = new Calls() {
     };
 
+    /** What {@link #opened} calls a directory, and a socket. */
+    String DIRECTORY = "directory stream";
+    String SOCKET = "socket";
+
     /**
      * The code on whose behalf a thread makes a call.
      *
@@ -79,6 +83,23 @@ public interface Calls {
 
     /** Notes that the running thread opens a file, a directory or a socket. */
     default void opened(Object handle, String what) {
+    }
+
+    /** Notes that the program refers to what a handle stands for by a {@code FileDescriptor}, or by a descriptor's number. */
+    default void names(Object descriptor, Object handle) {
+    }
+
+    /** Notes that a read of the running thread has met the end of a file or connection. */
+    default void meetsEnd(Object source) {
+    }
+
+    /** Notes that the running thread's call on a socket has a timeout. */
+    default void hasTimeout(long nanos) {
+    }
+
+    /** Returns the nanoseconds for which {@link CallError#LATE} keeps data back. */
+    default long lateness() {
+        return 0;
     }
 
     /** Notes that something with an equal handle is closed. */

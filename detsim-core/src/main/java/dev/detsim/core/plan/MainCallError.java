@@ -22,7 +22,7 @@ public record MainCallError(String call, int number, String method, CallError er
     static final String EXPECTED =
             NONE + ", or a call and its error, such as write 2 in com.example.Log.append with ENOSPC once";
 
-    private static final Pattern TEXT = Pattern.compile("([a-z]+) ([1-9]\\d{0,8}) in (\\S.*) with ([A-Z]+)( once)?");
+    private static final Pattern TEXT = Pattern.compile("([a-z]+) ([1-9]\\d{0,8}) in (\\S.*) with ([A-Z_]+)( once)?");
 
     /** Parses the text of {@link #toString}; empty if it is malformed, or if no such call can have the error. */
     public static Optional<MainCallError> parse(String text) {
@@ -30,13 +30,24 @@ public record MainCallError(String call, int number, String method, CallError er
         if (!parts.matches()) {
             return Optional.empty();
         }
-        return Stream.of(SystemCall.values()).filter(call -> call.word().equals(parts.group(1)))
-                .flatMap(call -> call.errors().stream()).filter(error -> error.name().equals(parts.group(4)))
-                .findFirst().map(error -> new MainCallError(parts.group(1), Integer.parseInt(parts.group(2)),
-                        parts.group(3), error, parts.group(5) != null));
+        return Stream.of(CallError.values()).filter(error -> error.name().equals(parts.group(4))).findFirst()
+                .map(error -> new MainCallError(parts.group(1), Integer.parseInt(parts.group(2)), parts.group(3),
+                        error, parts.group(5) != null))
+                .filter(parsed -> Stream.of(SystemCall.values()).anyMatch(parsed::suits));
     }
 
-    /** Returns its fault for a system call; empty if that call cannot have the error. */
+    /** Returns whether a call can have it. Only the errors of Linux that all searches inject can last. */
+    public boolean suits(SystemCall made) {
+        return made.word().equals(call) && (made.errors().contains(error)
+                || (isOnce && (made.faults().contains(error) || error == CallError.NOTHING)));
+    }
+
+    /** Returns the same call without a fault. */
+    public MainCallError control() {
+        return new MainCallError(call, number, method, CallError.NOTHING, true);
+    }
+
+    /** Returns its fault for a system call; empty unless it is one of that call's errors of Linux. */
     public Optional<CallFault> faultOf(SystemCall made) {
         return CallFault.errorsOf(made).stream()
                 .filter(fault -> fault.isOnce() == isOnce && fault.error().equals(Optional.of(error))).findFirst();

@@ -66,7 +66,7 @@ public record PlanSettings(Map<Option, String> options) {
         ERROR(MainCallError.EXPECTED),
         /** {@code detsim.main}. */
         MAIN(MainNames.EXPECTED),
-        /** The hashes of the leaks, exceptions, frequent calls and side effects that the test has without its error too. */
+        /** The hashes of what the test shows without its error, such as leaks, exceptions, background work and side effects. */
         USUAL("hashes of eight hexadecimal digits, separated by commas"),
         /** The side effects of the run are recorded, and compared with these {@link ExpectedEffects}. */
         EFFECTS(ExpectedEffects.EXPECTED),

@@ -117,6 +117,7 @@ final class WorldRun {
         }
         ended.setPlainPoints(false, false);
         ended.watchOtherThreads(false);
+        ended.observeWith(null);
         Unblocker.release();
     }
 

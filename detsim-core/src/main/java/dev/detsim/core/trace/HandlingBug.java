@@ -8,12 +8,14 @@ import java.util.List;
  *
  * @param isStrong whether the evidence is good enough to fail a build
  * @param place    the line of the main code that most likely needs the fix
+ * @param cause    the {@linkplain CallError#noun kind} of the injected fault
  * @param details  the lines about the failed call, its handler and the state afterwards
  */
-public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceElement place, List<String> details) {
+public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceElement place, String cause, List<String> details) {
     /** Orders bugs by their severity, the worst first. */
     public static final Comparator<HandlingBug> WORST_FIRST =
-            Comparator.comparing((HandlingBug bug) -> !bug.isStrong).thenComparing(HandlingBug::oracle);
+            Comparator.comparing((HandlingBug bug) -> !bug.isStrong).thenComparing(HandlingBug::oracle)
+                    .thenComparing(bug -> !bug.cause.equals(CallError.IO_ERROR));
 
     /** Returns the class and the method of its place. */
     public String method() {
@@ -27,8 +29,14 @@ public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceEle
         return method() + (oracle.isOfMethod() ? " " + group.word() : ":" + place.getLineNumber());
     }
 
+    /** Returns the headline of its oracle, for its kind of fault. */
+    public String headline() {
+        return cause.equals(CallError.IO_ERROR) ? oracle.headline()
+                : oracle.headline().replace(" that the caller never got", "").replace(CallError.IO_ERROR, cause);
+    }
+
     /** Returns its headline and its details. */
     public String message() {
-        return oracle.headline() + "\n" + String.join("\n", details);
+        return headline() + "\n" + String.join("\n", details);
     }
 }

@@ -10,14 +10,16 @@ public enum HandlingOracle {
     THREAD("a background thread or periodic task ends after an I/O error"),
     LOCK("a lock stays held after an I/O error"),
     RETRY("a failing call is retried without a pause"),
-    LEAK("a file or connection stays open after an I/O error"),
     CRASH("an I/O error leads to a programming error"),
     ACKNOWLEDGED("an operation is falsely acknowledged after an I/O error"),
     PARTIAL("an operation stays half done after an I/O error"),
     TWICE("a write or a request is done twice after an I/O error"),
     RESULT("the result is wrong after an I/O error that the caller never got"),
     SILENCE("a failed write is neither thrown nor logged"),
-    HANG("a call never returns after an I/O error");
+    HANG("a call never returns after an I/O error"),
+    INTERRUPT("an interrupt is lost"),
+    LEAK("a file or connection stays open after an I/O error"),
+    LEFTOVER("a thread or temporary file is left behind after an I/O error");
 
     private final String headline;
 
@@ -32,7 +34,7 @@ public enum HandlingOracle {
 
     /** Returns whether its findings in one method are one bug, whatever their lines are. */
     public boolean isOfMethod() {
-        return this == LEAK || this == RETRY || this == ACKNOWLEDGED || this == PARTIAL || this == TWICE;
+        return this == LEAK || this == LEFTOVER || this == RETRY || this == ACKNOWLEDGED || this == PARTIAL || this == TWICE;
     }
 
     /** Returns its name in plans and in {@code detsim.symptoms}. */

@@ -9,7 +9,7 @@ import java.util.Optional;
  *
  * @param sites     the call stacks of the main code's I/O; empty in a run with an error
  * @param costs     the steps and I/O calls of each test, by its ID
- * @param usual     the keys of the leaks, exceptions, frequent calls and side effects that a run without an error has too
+ * @param usual     the keys of what a run without an error shows, such as its leaks, exceptions and side effects
  * @param outputs   the directories and jars of the main classes that have made those calls
  * @param opaque    the calls of the main code whose side effects are not compared
  * @param injection what became of the plan's error; empty if it was not injected
@@ -25,11 +25,12 @@ public record HandlingSurvey(List<Site> sites, Map<String, Long> costs, List<Str
      *
      * @param id      a hash of the call and the stack, which is the same in every JVM
      * @param place   the innermost frame of the main code
+     * @param isInBackground whether a background thread makes the call, so that a fault may stop its work
      * @param numbers a sample of its calls, each as its number among the calls with the same name in the same method
      * @param effects the expected side effects for each of these calls, as a plan has them
      * @param tests   the IDs of the tests and containers that have reached it
      */
-    public record Site(long id, SystemCall call, StackTraceElement place, List<Integer> numbers, List<String> effects,
+    public record Site(long id, SystemCall call, StackTraceElement place, boolean isInBackground, List<Integer> numbers, List<String> effects,
             List<String> tests) {
     }
 

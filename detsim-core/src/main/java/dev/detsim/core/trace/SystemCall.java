@@ -10,6 +10,7 @@ import static dev.detsim.core.trace.CallError.ENETUNREACH;
 import static dev.detsim.core.trace.CallError.ENOSPC;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The system call behind an {@link Operation}, with the errors that it can get although the program and its configuration are correct. */
 public enum SystemCall {
@@ -25,6 +26,8 @@ public enum SystemCall {
     OTHER_NETWORK("", Operation.NETWORK),
     /** The opening of a file or directory that exists. */
     OPEN("open", Operation.DISK, EMFILE, EIO),
+    /** The same for a regular file that is only read. Only the search of error handling tells it from {@link #OPEN}. */
+    OPEN_INPUT("open", Operation.DISK, EMFILE, EIO),
     /** An opening whose lookup will fail. Linux takes the descriptor first. */
     FAILING_OPEN("open", Operation.DISK, EMFILE),
     /** An opening that may create a file. */
@@ -46,7 +49,16 @@ public enum SystemCall {
     LOOKUP("", Operation.DISK),
     OTHER_DISK("", Operation.DISK),
     /** The end of a node's faults, before which a search can restart the node. */
-    END("", Operation.END);
+    END("", Operation.END),
+    /** The lookup of a host name. Only the search of error handling knows this call and those that follow. */
+    RESOLVE("lookup", Operation.NETWORK),
+    /** A wait that an interrupt can end. */
+    WAIT("wait", Operation.NETWORK),
+    /** A wait for another thread, with a timeout. */
+    TIMED_WAIT("deadline", Operation.NETWORK),
+    /** A call of code that a test has passed in. */
+    CALLBACK("callback", Operation.NETWORK),
+    JDBC("jdbc", Operation.NETWORK);
 
     private final String word;
     private final Operation operation;
@@ -70,6 +82,22 @@ public enum SystemCall {
 
     public List<CallError> errors() {
         return errors;
+    }
+
+    /** Returns its {@link #errors}, followed by the faults that only the search of error handling injects. */
+    public List<CallError> faults() {
+        return Stream.concat(errors.stream(), switch (this) {
+            case RECEIVE -> Stream.of(CallError.CLOSED, CallError.SHORT, CallError.SILENT, CallError.LATE);
+            case SEND -> Stream.of(CallError.STALLED);
+            case OPEN_INPUT -> Stream.of(CallError.TRUNCATED, CallError.ENOENT, CallError.EACCES);
+            case CREATE -> Stream.of(CallError.EACCES);
+            case RESOLVE -> Stream.of(CallError.EAI_AGAIN);
+            case WAIT -> Stream.of(CallError.INTERRUPT);
+            case TIMED_WAIT -> Stream.of(CallError.TIMEOUT);
+            case CALLBACK -> Stream.of(CallError.EXCEPTION);
+            case JDBC -> Stream.of(CallError.SQL_ERROR);
+            default -> Stream.<CallError>empty();
+        }).toList();
     }
 
     /** Returns whether it changes a file or a directory, or makes a change durable. */

@@ -9,8 +9,10 @@ import dev.detsim.core.trace.Payload.DiskCall.Effect;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.model.Disk;
+import dev.detsim.fs.model.Inode;
 import dev.detsim.fs.model.OpenFile;
 import dev.detsim.fs.model.OpenFlags;
+import dev.detsim.fs.model.RegularFile;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -149,8 +151,12 @@ final class DiskEffects {
         if (disks.current().refusalToOpen(path, flags) != 0) {
             return disks.faults().errorOf(SystemCall.FAILING_OPEN, path);
         }
-        boolean creates = disks.current().look(path, true).value() == null;
-        return disks.faults().errorOf(creates ? SystemCall.CREATE : SystemCall.OPEN, path);
+        Inode found = disks.current().look(path, true).value();
+        if (found instanceof RegularFile && (flags & OpenFlags.O_ACCMODE) == OpenFlags.O_RDONLY
+                && disks.faults().failsUnchangedFiles()) {
+            return disks.faults().errorOfInput(disks.current(), path, disks.now());
+        }
+        return disks.faults().errorOf(found == null ? SystemCall.CREATE : SystemCall.OPEN, path);
     }
 
     /** Notes that a process is about to open a file or to list a directory, and returns its disk. */

@@ -2,18 +2,22 @@ package dev.detsim.fs.jdk;
 
 import dev.detsim.DiskError;
 import dev.detsim.Fault;
+import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.driver.WaitQueue;
+import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload.DiskCall;
 import dev.detsim.core.trace.Payload.FaultChange;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.fault.DiskErrors;
 import dev.detsim.fs.fault.DiskErrors.Rule;
+import dev.detsim.fs.model.Disk;
 import dev.detsim.fs.model.Errno;
 import dev.detsim.fs.model.OpenFile;
+import dev.detsim.fs.model.OpenFlags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -67,16 +71,37 @@ public final class DiskFaults {
         if (!world.calls().hasCallErrors() || call.errors().isEmpty()) {
             return 0;
         }
-        return world.calls().errorOfFile(call, path).map(error -> {
-            callFailed();
-            world.emit(Kind.DISK, () -> new DiskCall(DiskCall.Effect.ERROR,
-                    "gets the injected error " + error + " in " + call.word() + " " + path, List.of(path)));
-            return -switch (error) {
-                case ENOSPC -> Errno.ENOSPC;
-                case EMFILE -> Errno.EMFILE;
-                default -> Errno.EIO;
-            };
-        }).orElse(0);
+        return world.calls().errorOfFile(call, path).map(error -> errnoOf(error, call, path)).orElse(0);
+    }
+
+    /** Does the same for the opening of a file that is only read, which a fault can also delete or cut short. */
+    int errorOfInput(Disk disk, String path, long now) {
+        CallError error = world.calls().errorOfFile(SystemCall.OPEN_INPUT, path).orElse(null);
+        if (error == CallError.ENOENT) {
+            var _ = disk.unlink(path, now);
+        } else if (error == CallError.TRUNCATED && disk.open(path, OpenFlags.O_WRONLY, 0, now).file() instanceof OpenFile file) {
+            var _ = file.truncate(file.inode().size() / 2, now);
+        }
+        return error == null ? 0 : errnoOf(error, SystemCall.OPEN_INPUT, path);
+    }
+
+    private int errnoOf(CallError error, SystemCall call, String path) {
+        callFailed();
+        world.emit(Kind.DISK, () -> new DiskCall(DiskCall.Effect.ERROR,
+                "gets the injected error " + error + " in " + call.word() + " " + path, List.of(path)));
+        return -switch (error) {
+            case ENOSPC -> Errno.ENOSPC;
+            case EMFILE -> Errno.EMFILE;
+            case ENOENT -> Errno.ENOENT;
+            case EACCES -> Errno.EACCES;
+            case TRUNCATED -> 0;
+            default -> Errno.EIO;
+        };
+    }
+
+    /** Notes that a read has met the end of a file. */
+    void meetsEnd(OpenFile file) {
+        world.calls().meetsEnd(file);
     }
 
     /** Notes that the running thread's call fails by itself. An error that was meant for this call must not hit the next one. */
@@ -93,7 +118,7 @@ public final class DiskFaults {
     void opened(Object handle, @Nullable OpenFile file) {
         if (world.calls().failsAnyCall()) {
             world.calls().opened(handle,
-                    file == null ? "directory stream" : "file [" + file.name().replaceFirst(".*/(?=.)", "") + "]");
+                    file == null || file.inode().isDirectory() ? Calls.DIRECTORY : "file [" + file.name().replaceFirst(".*/(?=.)", "") + "]");
         }
     }
 

@@ -159,8 +159,12 @@ final class OpenFiles {
         return n;
     }
 
-    private static int read(@Nullable OpenFile file, ByteBuffer to, long position) {
-        return file == null ? -Errno.EBADF : position < 0 ? file.read(to) : file.read(to, position);
+    private int read(@Nullable OpenFile file, ByteBuffer to, long position) {
+        int count = file == null ? -Errno.EBADF : position < 0 ? file.read(to) : file.read(to, position);
+        if (file != null && count == 0) {
+            disks.faults().meetsEnd(file);
+        }
+        return count;
     }
 
     private void rot(@Nullable OpenFile file, ByteBuffer to, long position) {

@@ -66,6 +66,11 @@ public abstract sealed class Inode permits Directory, RegularFile, SymbolicLink,
     /** {@code st_size}. */
     public abstract long size();
 
+    /** Returns whether it is a directory. */
+    public final boolean isDirectory() {
+        return this instanceof Directory;
+    }
+
     /** Unique on its disk. */
     public final long number() {
         return number;

@@ -51,6 +51,7 @@ final class BlockingStream {
     /** As in the JDK, a stream that has ended stays at its end even when closed, and a reset stays one. */
     private int tryRead(byte[] b, int off, int len) throws IOException {
         if (ended) {
+            sockets.context.calls().meetsEnd(socket);
             return -1;
         }
         owner.state().ensureConnected();

@@ -25,6 +25,7 @@ final class Descriptors {
     Descriptor open(OpenFile file) {
         int index = free.isEmpty() ? open.size() : free.pop();
         Descriptor opened = new Descriptor(sockets, DetsimSocketCalls.FIRST_DESCRIPTOR + index, file);
+        sockets.context.calls().names(opened.number(), file);
         if (index == open.size()) {
             open.add(opened);
         } else {

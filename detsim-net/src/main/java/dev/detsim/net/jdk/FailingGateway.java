@@ -4,6 +4,7 @@ import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.net.model.ErrnoException;
+import dev.detsim.net.model.Pollable;
 import dev.detsim.net.model.tcp.Endpoint;
 import dev.detsim.net.protocol.HttpRequest;
 import java.nio.ByteBuffer;
@@ -13,7 +14,7 @@ import java.nio.charset.StandardCharsets;
  * Answers one HTTP request with an error and closes the connection, as a gateway in front of the server would. For 504, the request reaches the
  * server, and the error replaces its response. For other errors, the server gets nothing.
  */
-final class FailingGateway {
+final class FailingGateway implements Gateway {
     /** The nanoseconds that a rejection takes. */
     private static final long LATENCY = 1_000_000;
 
@@ -48,8 +49,8 @@ final class FailingGateway {
                 + (isHead ? "" : body)).getBytes(StandardCharsets.US_ASCII));
     }
 
-    /** Takes bytes from the client, and returns their number. */
-    int write(byte[] from, int offset, int length) throws ErrnoException {
+    @Override
+    public int write(byte[] from, int offset, int length) throws ErrnoException {
         if (reply.capacity() == 0) {
             reply = reply(HttpRequest.isHead(from, offset, length));
         }
@@ -66,17 +67,23 @@ final class FailingGateway {
     }
 
     /** Returns whether the client can read the error, or the end after it. */
-    boolean isAnswered() {
+    private boolean isAnswered() {
         isAnswered |= forwards && !isTooLate && request.isComplete() && end.available() > 0;
         return isAnswered;
     }
 
-    int available() {
+    @Override
+    public int ready(int ofEndpoint, int interest) {
+        return ofEndpoint | (isAnswered() ? interest & Pollable.READ : 0);
+    }
+
+    @Override
+    public int available() {
         return isAnswered() ? reply.remaining() : end.available();
     }
 
-    /** Gives bytes to the client, as {@link Endpoint#read} does. */
-    int read(byte[] to, int offset, int length) throws ErrnoException {
+    @Override
+    public int read(byte[] to, int offset, int length) throws ErrnoException {
         if (!isAnswered()) {
             int count = end.read(context.now(), to, offset, length);
             isTooLate |= count > 0 && !request.expectsContinue();

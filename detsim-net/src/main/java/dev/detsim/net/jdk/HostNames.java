@@ -4,9 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Fault;
 import dev.detsim.Names;
+import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.trace.CallError;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.model.rule.Latency;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -40,6 +43,10 @@ public final class HostNames implements Names {
 
     /** All addresses of {@code name}, IPv4 first as glibc sorts them; an address as text is its own. */
     public InetAddress[] lookup(String name) throws UnknownHostException {
+        if (context.calls().failsAnyCall()
+                && sockets.errorOf(SystemCall.RESOLVE, "of " + name, Calls.Peer.NONE).isPresent()) {
+            throw new UnknownHostException(name + ": " + CallError.EAI_AGAIN.message());
+        }
         if (name.equalsIgnoreCase("localhost")) {
             return new InetAddress[] {InetAddress.getByAddress(name, LOOPBACK)};
         }

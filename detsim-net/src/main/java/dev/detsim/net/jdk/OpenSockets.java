@@ -7,6 +7,7 @@ import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.time.TimerEntry;
+import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CallPart;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.SystemCall;
@@ -147,8 +148,8 @@ public final class OpenSockets {
     }
 
     /** Returns the error that a fault gives to the running thread's call. {@code peer} describes the other side. */
-    Optional<Errno> errorOf(SystemCall call, String name, Calls.Peer peer) {
-        return context.calls().errorOfSocket(call, name, peer).map(error -> Errno.valueOf(error.name()));
+    Optional<CallError> errorOf(SystemCall call, String name, Calls.Peer peer) {
+        return context.calls().errorOfSocket(call, name, peer);
     }
 
     /** Passes the operations of both ends before a process writes to a connection. */
@@ -204,7 +205,7 @@ public final class OpenSockets {
     }
 
     void opened(Owner process, OpenSocket socket) {
-        context.calls().opened(socket, "socket");
+        context.calls().opened(socket, Calls.SOCKET);
         open.computeIfAbsent(process, _ -> new LinkedHashMap<>()).put(socket, process.files().opened(FileTable.SOCKET));
     }
 

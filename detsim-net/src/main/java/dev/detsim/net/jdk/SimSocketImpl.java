@@ -45,7 +45,13 @@ public final class SimSocketImpl extends SocketImpl implements PlatformSocketImp
             throw new IOException("Datagram socket creation not supported");
         }
         socket.create(server);
-        fd = new FileDescriptor();
+        fd = descriptorOf(socket.open());
+    }
+
+    private FileDescriptor descriptorOf(TcpSocket opened) {
+        var descriptor = new FileDescriptor();
+        sockets.context.calls().names(descriptor, opened);
+        return descriptor;
     }
 
     @Override
@@ -117,7 +123,7 @@ public final class SimSocketImpl extends SocketImpl implements PlatformSocketImp
 
     private void join(TcpSocket accepted) {
         socket.join(accepted);
-        fd = new FileDescriptor();
+        fd = descriptorOf(accepted);
         localport = accepted.localAddress().getPort();
         InetSocketAddress remote = accepted.remoteAddress();
         address = Addresses.bare(remote.getAddress());

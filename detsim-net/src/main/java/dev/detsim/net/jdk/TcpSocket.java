@@ -4,6 +4,7 @@ import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.plan.ErrorReply;
+import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.model.Binding;
 import dev.detsim.net.model.Check;
@@ -36,8 +37,8 @@ final class TcpSocket implements InetSocket, StreamSocket {
     private @Nullable Listener listener;
     private @Nullable Endpoint endpoint;
     private @Nullable CallTracker calls;
-    /** Null unless a request on this connection gets an error reply. */
-    private @Nullable FailingGateway gateway;
+    /** Null unless a fault changes what the peer does. */
+    private @Nullable Gateway gateway;
     /** Null unless the first request on this connection may be rejected. */
     private @Nullable DeferredAccept deferred;
     /** Whether the other side has opened the connection. */
@@ -132,7 +133,8 @@ final class TcpSocket implements InetSocket, StreamSocket {
         sockets.servers().call(address, port);
         InetSocketAddress remote = new InetSocketAddress(Addresses.reachable(address), port);
         Errno error = hasCallErrors() && (!sockets.isOwn(requested) || sockets.context.calls().failsAnyCall())
-                ? sockets.errorOf(SystemCall.CONNECT, "to " + sockets.name(remote), peerAt(remote)).orElse(null) : null;
+                ? sockets.errorOf(SystemCall.CONNECT, "to " + sockets.name(remote), peerAt(remote))
+                        .map(own -> Errno.valueOf(own.name())).orElse(null) : null;
         if (error != null && error != Errno.ECONNREFUSED && error != Errno.EHOSTUNREACH) {
             throw new ErrnoException(error);
         }
@@ -162,12 +164,15 @@ final class TcpSocket implements InetSocket, StreamSocket {
         return sockets.context.calls().hasCallErrors();
     }
 
-    /** Resets the connection if a fault hits this call. The caller then gets the error as it would after any reset. */
-    private void resetIfDue(SystemCall call, String direction) throws ErrnoException {
+    /** Injects the fault that hits this call. The caller gets an error as it would after any reset. */
+    private void injectIfDue(SystemCall call, String direction) throws ErrnoException {
         Endpoint end = connected();
-        if (hasCallErrors() && end.isEstablished() && sockets.errorOf(call, direction + (accepted
+        CallError fault = !hasCallErrors() || !end.isEstablished() ? null : sockets.errorOf(call, direction + (accepted
                 ? " a client of port " + end.local().getPort() + " at " + end.remote().getAddress().getHostAddress()
-                : " " + sockets.name(end.remote())), peerAt(end.remote())).isPresent()) {
+                : " " + sockets.name(end.remote())), peerAt(end.remote())).orElse(null);
+        if (fault != null && fault != CallError.ECONNRESET) {
+            gateway = new FaultyPeer(sockets.context, end, fault, () -> watcher.ready(READ));
+        } else if (fault != null) {
             if (call == SystemCall.RECEIVE && sockets.context.calls().failsAnyCall() && end.available() > 0) {
                 // The reset takes the place of the data, which the call would otherwise still return.
                 var _ = end.read(sockets.now(), new byte[end.available()], 0, end.available());
@@ -206,11 +211,13 @@ final class TcpSocket implements InetSocket, StreamSocket {
         if (hasCallErrors()) {
             sockets.context.calls().receives(available() > 0);
         }
-        resetIfDue(SystemCall.RECEIVE, "from");
+        injectIfDue(SystemCall.RECEIVE, "from");
         int n = gateway == null ? connected().read(sockets.now(), to, offset, length)
                 : gateway.read(to, offset, length);
         if (n > 0) {
             calls().read(to, offset, n);
+        } else if (n < 0) {
+            sockets.context.calls().meetsEnd(this);
         }
         sockets.arm();
         return n == 0 && inputClosed ? -1 : n;
@@ -230,7 +237,7 @@ final class TcpSocket implements InetSocket, StreamSocket {
         if (closed) {
             throw new ErrnoException(Errno.EPIPE); // Another thread has closed it while a fault was injected.
         }
-        resetIfDue(SystemCall.SEND, "to");
+        injectIfDue(SystemCall.SEND, "to");
         byte[] bytes = calls().filtered(from, offset, length);
         int n = gateway == null ? connected().write(sockets.now(), bytes, offset, length)
                 : gateway.write(bytes, offset, length);
@@ -313,8 +320,8 @@ final class TcpSocket implements InetSocket, StreamSocket {
         if (asked == null) {
             return interest & WRITE | HANG_UP;
         }
-        return asked.ready(now, interest)
-                | (inputClosed || (gateway != null && gateway.isAnswered()) ? interest & READ : 0);
+        int ready = asked.ready(now, interest);
+        return (gateway == null ? ready : gateway.ready(ready, interest)) | (inputClosed ? interest & READ : 0);
     }
 
     @Override

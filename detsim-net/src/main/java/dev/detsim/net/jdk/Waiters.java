@@ -30,6 +30,9 @@ final class Waiters {
     /** The moment in {@code millis} milliseconds; never if that is 0. */
     long deadline(int millis) {
         isProbe = millis == 1;
+        if (millis > 1) {
+            context.calls().hasTimeout(millis * 1_000_000L);
+        }
         return millis == 0 ? NEVER : timers.end(millis * 1_000_000L);
     }
 

@@ -4,8 +4,8 @@ import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.symptom.Forms;
 import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.symptom.Symptoms;
-import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.Location;
+import dev.detsim.core.trace.SystemCall;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SortedMap;
@@ -70,7 +70,7 @@ final class ServerCauses {
     /** The handler that logs an injected error has the bug, whichever call has got that error. Any other exception tells bugs apart. */
     private static String identifyLogged(Symptom error) {
         boolean isInjected = error.thrown()
-                .filter(thrown -> Stream.of(CallError.values())
+                .filter(thrown -> Stream.of(SystemCall.values()).flatMap(call -> call.errors().stream())
                         .anyMatch(known -> thrown.message().contains(known.message())))
                 .isPresent();
         return isInjected && !error.message().isBlank() ? Forms.of(error.message()) : error.form();

@@ -160,7 +160,7 @@ final class HandlingSearches {
                 runner.summary().addFoundSoFar(finding.bug(), test);
                 runner.print(Plain
                         .text("detsim: error handling: %s: %s\nreproduce: %s".formatted(Location.brief(bug.place()),
-                                bug.oracle().headline(), commandFor(test, finding.plan()))));
+                                bug.headline(), commandFor(test, finding.plan()))));
             }
         }
 

@@ -176,7 +176,7 @@ public final class RunSummary {
         int rank = List.of(HandlingOracle.values()).indexOf(oracle);
         return SummaryRow
                 .failed(test, Location.brief(place),
-                        new Diagnosis(Diagnosis.Category.FAULT, rank, oracle.headline()))
+                        new Diagnosis(Diagnosis.Category.FAULT, rank, bug.details().headline()))
                 .in(Optional.of(new SummaryRow.Group(
                         new CommonCause(oracle.word() + place, Location.brief(place)), true)));
     }

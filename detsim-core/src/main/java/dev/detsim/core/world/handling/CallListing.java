@@ -18,7 +18,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Lists the I/O calls of the main code, also those that a library makes for it. This class only observes, so the run keeps its trace hash. */
+/** Lists the calls of the main code that can get a fault, also those that a library makes for it. This class only observes, so the run keeps its trace hash. */
 public sealed class CallListing implements Calls, TestLog.Observer permits ErrorHandling {
     /** The files of the JVM and of the operating system. */
     private static final Pattern SYSTEM_FILE = Pattern.compile(
@@ -29,12 +29,14 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
     final MainCalls calls;
     final OperationTracker operations;
     final Delegations delegations;
+    ProgramObserver observer;
     boolean isOver;
     private final Calls faults;
     /** Whether the latest read from a connection has data to return. */
     private boolean hasData;
 
     /** Creates a listing, which the drivers see in place of the run's {@code faults} on single calls. */
+    @SuppressWarnings("this-escape")
     public CallListing(MainNames main, Clock clock, Threads threads, Calls faults) {
         this.threads = threads;
         this.faults = faults;
@@ -42,6 +44,7 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
         calls = new MainCalls(code, clock);
         operations = new OperationTracker(code, clock);
         delegations = new Delegations(code, threads, operations);
+        observer = new ProgramObserver(this);
     }
 
     /** Runs some work for the running thread in real mode, unless that thread does the JVM's own work. */
@@ -82,7 +85,7 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
 
     @Override
     public Optional<CallError> errorOfFile(SystemCall call, String path) {
-        return errorOf(new IoCall(call, path, Peer.NONE));
+        return call.errors().isEmpty() ? Optional.empty() : errorOf(new IoCall(call, path, Peer.NONE));
     }
 
     @Override
@@ -90,22 +93,53 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
         return errorOf(new IoCall(call, name, peer));
     }
 
-    Optional<CallError> errorOf(IoCall io) {
-        return io.call().errors().isEmpty() ? Optional.empty() : observe(thread -> {
+    /** Returns the fault for a call of the running thread, which may work for another thread. */
+    final Optional<CallError> errorOf(IoCall io) {
+        return errorOf(io, thread -> {
             boolean isOutgoing = io.peer().isServer();
             var origin = delegations.of(thread, isOutgoing);
             OwnStack stack = origin.stack();
             // A client loses its reply only once that has arrived. An earlier reset would lose the request, as the error of its send does.
             boolean isEarly = io.call() == SystemCall.RECEIVE && !hasData && isOutgoing && stack.isInLibrary();
-            return !thread.makesRoom() || !stack.isOfMain() || isEarly || SYSTEM_FILE.matcher(io.subject()).matches()
-                    ? Optional.empty() : take(io, origin);
+            return Optional.of(origin).filter(_ -> stack.isOfMain() && !isEarly && !isExempt(io, stack));
         });
+    }
+
+    /** A driver and a pool make JDBC calls of their own, which are part of the call that they have got. */
+    private boolean isExempt(IoCall io, OwnStack stack) {
+        return io.call() == SystemCall.JDBC ? !stack.isInMain() && JdbcConnections.isInDriver(code)
+                : SYSTEM_FILE.matcher(io.subject()).matches();
+    }
+
+    /** Does the same, given how to find the code that makes the call. That function runs in real mode. */
+    Optional<CallError> errorOf(IoCall io, Function<SimThread, Optional<Delegations.Origin>> caller) {
+        return observe(thread -> !thread.makesRoom() ? Optional.empty()
+                : caller.apply(thread).filter(origin -> origin.stack().isOfMain()).flatMap(origin -> take(io, origin)));
     }
 
     /** Takes a call that can get an error, and returns its error. It is called in real mode. */
     Optional<CallError> take(IoCall io, Delegations.Origin origin) {
-        calls.list(io.call(), origin);
+        calls.list(io.call(), origin, () -> isInBackground(io, origin));
         return Optional.empty();
+    }
+
+    /** Returns whether a fault in a call could stop background work. A timeout in the background is mostly an idle worker's. */
+    final boolean isInBackground(IoCall io, Delegations.Origin origin) {
+        var waiter = waiterFor(io, origin);
+        OwnStack stack = waiter.map(code::of).orElse(origin.stack());
+        return io.call() != SystemCall.TIMED_WAIT && waiter.orElse(origin.thread()).number != 0
+                && (stack.isInBackground() || (io.call() == SystemCall.ACCEPT && stack.own().isEmpty()));
+    }
+
+    /** Returns the thread that waits while a library's thread makes a call for it. */
+    final Optional<SimThread> waiterFor(IoCall io, Delegations.Origin origin) {
+        return origin.stack().own().isEmpty() && io.peer().isServer() ? delegations.waiterFor(origin.thread())
+                : Optional.empty();
+    }
+
+    /** Returns what the hooks report to. */
+    public DetsimObserver observer() {
+        return observer;
     }
 
     @Override
@@ -145,7 +179,10 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
 
     @Override
     public void testStarts(String id) {
-        note(_ -> calls.enter(id));
+        note(_ -> {
+            calls.enter(id);
+            observer.testStarts();
+        });
     }
 
     /** Ends the listing. Call it before the processes are killed, with the run's failure or null. */

@@ -12,33 +12,43 @@ import dev.detsim.core.process.RealMode;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.HandlingSurvey;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.diagnostics.TestLog;
 import dev.detsim.core.world.injection.CallErrors;
 import dev.detsim.core.world.injection.Effects;
 import dev.detsim.core.world.symptoms.SymptomLog;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the search of error handling. It lists the I/O calls of the main code, or injects the plan's error and judges what follows. */
 public final class ErrorHandling extends CallListing implements SymptomLog.Observer {
+    /** The time after which the idle threads of a cached pool have ended. */
+    private static final long KEEP_ALIVE_NANOS = TimeUnit.SECONDS.toNanos(65);
+
     private final Clock clock;
+    private final TestLog tests;
     private final ErrorTiming timing;
     private final CallErrors errors;
     private final Optional<MainCallError> planned;
     private final EffectComparison comparison;
     private final HandlingJudge judge;
+    private final CaseObserver program;
     private @Nullable ErrorPath error;
     private boolean isRepeated;
     private boolean hasTestEnded;
     private boolean hasMethodEnded;
 
-    private ErrorHandling(PlanSettings settings, Clock clock, Threads threads, Stepper stepper, Effects effects) {
-        super(settings.get(PlanSettings.Option.MAIN).flatMap(MainNames::parse).orElse(new MainNames(List.of())), clock,
-                threads, Calls.NONE);
-        this.clock = clock;
+    private ErrorHandling(PlanSettings settings, Threads threads, Stepper stepper, Effects effects, TestLog tests) {
+        super(settings.get(PlanSettings.Option.MAIN).flatMap(MainNames::parse).orElse(new MainNames(List.of())),
+                stepper.clock, threads, Calls.NONE);
+        this.tests = tests;
+        clock = stepper.clock;
         errors = effects.errors;
         planned = settings.get(PlanSettings.Option.ERROR).flatMap(MainCallError::parse);
         timing = new ErrorTiming(code, threads, clock, stepper, effects);
@@ -46,23 +56,24 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
                 settings.get(PlanSettings.Option.EFFECTS).flatMap(ExpectedEffects::parse).orElse(ExpectedEffects.NONE),
                 code, clock, timing, operations);
         judge = new HandlingJudge(settings, code, threads, comparison);
+        program = new CaseObserver(this, judge, timing);
+        observer = program;
     }
 
     /** Returns the search's part of a world; empty unless the plan asks for it. */
-    public static Optional<ErrorHandling> of(PlanSettings settings, Clock clock, Threads threads, Stepper stepper,
-            Effects effects) {
+    public static Optional<ErrorHandling> of(PlanSettings settings, Threads threads, Stepper stepper, Effects effects,
+            TestLog tests) {
         return settings.get(PlanSettings.Option.ERROR)
-                .map(_ -> new ErrorHandling(settings, clock, threads, stepper, effects));
+                .map(_ -> new ErrorHandling(settings, threads, stepper, effects, tests));
     }
 
     @Override
-    Optional<CallError> errorOf(IoCall io) {
-        if (planned.filter(own -> !own.call().equals(io.call().word())).isPresent()
-                || (isRepeated && errors.isEmpty())) {
+    Optional<CallError> errorOf(IoCall io, Function<SimThread, Optional<Delegations.Origin>> caller) {
+        if (!matters(io.call())) {
             return Optional.empty();
         }
         boolean isBeforeError = error == null;
-        Optional<CallError> result = super.errorOf(io);
+        Optional<CallError> result = super.errorOf(io, caller);
         Runnable debugger = threads.world().stop;
         if (isBeforeError && result.isPresent() && debugger != null) {
             debugger.run(); // With the time of the error as detsim.stopAt, the run stops inside the failing call.
@@ -70,78 +81,161 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
         return result;
     }
 
+    /** Each call that matters costs a stack trace. */
+    private boolean matters(SystemCall call) {
+        boolean mayFail = planned.map(own -> own.call().equals(call.word())
+                && (error == null || !errors.isEmpty() || !isRepeated || (call.isOfDisk() && !error.isMadeUp)))
+                .orElse(true);
+        return mayFail || program.followsMainCode || call == SystemCall.CREATE || call == SystemCall.UNLINK
+                || call == SystemCall.RENAME;
+    }
+
     @Override
     Optional<CallError> take(IoCall io, Delegations.Origin origin) {
+        Optional<CallError> fault = Optional.empty();
         if (planned.isEmpty()) {
-            return super.take(io, origin);
+            fault = super.take(io, origin);
+        } else if (planned.get().call().equals(io.call().word())) {
+            fault = error == null ? first(io, origin) : later(error, io, origin);
         }
-        return error == null ? first(io, origin) : later(error, origin.thread(), io, origin.stack());
+        judge.work().ifPresent(work -> work.ran(origin.stack()));
+        if (fault.isEmpty() || io.call() != SystemCall.CREATE) {
+            judge.leaks.resources.changes(io, origin.thread(), origin.stack());
+        }
+        return fault;
     }
 
     private Optional<CallError> first(IoCall io, Delegations.Origin origin) {
-        SimThread thread = origin.thread();
-        OwnStack stack = origin.stack();
         var own = planned.orElseThrow();
-        var fault = own.faultOf(io.call());
-        if (calls.count(io.call(), stack) != own.number() || !calls.methodOf(stack).equals(own.method())
-                || fault.isEmpty()) {
+        if (calls.count(io.call(), origin.stack()) != own.number()
+                || !calls.methodOf(origin.stack()).equals(own.method()) || !own.suits(io.call())) {
             return Optional.empty();
         }
-        var path = pathOf(thread, io, stack);
+        var path = pathOf(io, origin);
+        if (isControl() || (judge.expectsWork() && isInBackground(io, origin))) {
+            watch(path);
+        }
+        if (isControl()) {
+            return Optional.empty();
+        }
         path.step = origin.step();
         error = path;
-        Fault injected = errors.inject(fault.get(), thread.process.host().name(), thread);
+        judge.injected(path, calls.test());
+        var ofLinux = own.faultOf(io.call());
+        if (ofLinux.isEmpty()) {
+            return Optional.of(own.error());
+        }
+        Fault injected = errors.inject(ofLinux.get(), origin.thread().process.host().name(), origin.thread());
         if (!own.isOnce()) {
             timing.endLater(injected, path, () -> goesOn(path));
         }
-        if (judge.injected(path, calls.test()) || (!own.isOnce() && !path.isOfDriver())) {
-            pauseTest(path);
+        if (!own.isOnce() && !path.isOfDriver()) {
+            timing.pauseTest(path, () -> false);
         }
         return errors.take(io.call(), io.retryKey(), () -> true);
     }
 
-    private ErrorPath pathOf(SimThread thread, IoCall io, OwnStack stack) {
-        boolean isInLibraryThread = stack.own().isEmpty() && io.peer().isServer();
-        var waiter = isInLibraryThread ? delegations.waiterFor(thread)
-                : Optional.<SimThread>empty();
-        var path = new ErrorPath(code, waiter.orElse(thread), io, planned.orElseThrow(),
-                waiter.map(code::of).orElse(stack), clock);
+    private boolean isControl() {
+        return planned.filter(own -> own.error() == CallError.NOTHING).isPresent();
+    }
+
+    /** Pauses the test until it is known whether the work that makes a call goes on. A control run ends then. */
+    private void watch(ErrorPath call) {
+        var work = new BackgroundWork(code, threads, clock, call, judge.listeners);
+        judge.watch(work);
+        program.followsMainCode = true;
+        timing.pauseTest(call, () -> {
+            if (!errors.isEmpty()) {
+                work.isDisturbed();
+            } else if (!isControl() && work.goesOn()) {
+                program.followsMainCode = false;
+                return false;
+            } else if (work.isOver(isControl())) {
+                endPause(work);
+                return false;
+            }
+            return true;
+        });
+    }
+
+    private void endPause(BackgroundWork work) {
+        if (isControl()) {
+            judge.controlEnds(work.keys(judge::isUsual));
+            tests.endRun(new AssertionError("the control run has ended"));
+        } else {
+            work.stopped();
+        }
+    }
+
+    private ErrorPath pathOf(IoCall io, Delegations.Origin origin) {
+        var waiter = waiterFor(io, origin);
+        var path = new ErrorPath(code, waiter.orElse(origin.thread()), io, planned.orElseThrow(),
+                waiter.map(code::of).orElse(origin.stack()), clock);
         path.isDelegated = waiter.isPresent();
-        path.isAsynchronous = isInLibraryThread;
+        path.isAsynchronous = origin.stack().own().isEmpty() && io.peer().isServer();
+        path.sequence = judge.tests.sequence();
+        path.testCall = judge.tests.callOf(path.thread, path.stack);
         return path;
     }
 
     /** A client's thread retries on its own. Its error lasts while the main code waits for the result, or has left it to that thread. */
     private boolean goesOn(ErrorPath path) {
         if (path.isDelegated && path.isWaiting()) {
-            pauseTest(path);
+            timing.pauseTest(path, () -> false);
             return true;
         }
         return path.isUnnoticed() && comparison.isIncomplete();
     }
 
-    private void pauseTest(ErrorPath path) {
-        timing.pauseTest(path, () -> judge.listeners.look(path));
-    }
-
-    private Optional<CallError> later(ErrorPath path, SimThread thread, IoCall io, OwnStack stack) {
+    private Optional<CallError> later(ErrorPath path, IoCall io, Delegations.Origin origin) {
         isRepeated |= clock.now() - path.nanos < ErrorTiming.LASTING_NANOS && !path.hasReachedTest;
         var again = errors.take(io.call(), io.retryKey(), () -> true);
-        again.ifPresent(_ -> judge.failsAgain(pathOf(thread, io, stack)));
-        if (again.isPresent() && judge.retries.failed(path, thread, stack, clock.now())) {
-            errors.clear();
+        if (again.isEmpty()) {
+            path.isMadeUp |= io.subject().equals(path.subject);
+        } else {
+            var next = pathOf(io, origin);
+            judge.failsAgain(next);
+            if (judge.retries.failed(path, next, clock.now())) {
+                errors.clear();
+            }
         }
         return again;
     }
 
     @Override
-    public void opened(Object handle, String what) {
-        note(thread -> judge.leaks.opened(handle, what, thread, code.here()));
+    public void meetsEnd(Object source) {
+        if (error != null && !error.planned.error().isThrown()
+                && observe(_ -> Optional.of(judge.retries.meetsEnd(source, clock.now()))).orElse(false)) {
+            tests.endRun(new AssertionError("a loop does not end at the end of its input"));
+            var _ = timing.pause(1);
+        }
     }
 
-    /** Notes that the running thread has obtained a JDBC connection. */
-    public void connected(Object connection) {
-        note(thread -> judge.leaks.connected(connection, thread, code.here()));
+    /** Returns whether the plan's fault is judged by the program's timeouts. */
+    boolean needsTimeouts() {
+        return planned.filter(own -> own.error().isDelay()).isPresent();
+    }
+
+    @Override
+    public void hasTimeout(long nanos) {
+        if (needsTimeouts()) {
+            note(_ -> judge.hangs.hasTimeout(code.here(), nanos));
+        }
+    }
+
+    @Override
+    public long lateness() {
+        return RealMode.get(judge.hangs::lateness);
+    }
+
+    @Override
+    public void opened(Object handle, String what) {
+        note(thread -> judge.leaks.resources.opened(handle, what, thread, code.here()));
+    }
+
+    @Override
+    public void names(Object descriptor, Object handle) {
+        note(_ -> judge.leaks.resources.names(descriptor, handle));
     }
 
     @Override
@@ -154,7 +248,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     public void closed(Object handle) {
         DetsimMode.enterReal();
         try {
-            judge.leaks.closed(handle);
+            judge.leaks.resources.closed(handle);
         } finally {
             DetsimMode.exitReal();
         }
@@ -168,10 +262,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     @Override
     public void created(SimThread started) {
         super.created(started);
-        if (error != null) {
-            note(_ -> Optional.of(code.here()).filter(OwnStack::hasOnlyMain)
-                    .ifPresent(stack -> judge.exceptions.threadStarts(started, stack)));
-        }
+        note(thread -> judge.leaks.resources.started(started, thread, code.here()));
     }
 
     @Override
@@ -192,6 +283,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     public void caught(Throwable thrown) {
         if (error != null) {
             note(thread -> judge.caught(thread, thrown));
+            program.mayBeBackInTest();
         }
     }
 
@@ -201,18 +293,18 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
             error.logged(thread, text, thrown, clock.now());
         }
         if (thrown != null) {
-            judge.exceptions.add(thread, thrown);
+            judge.crashes.add(thread, thrown);
         }
     }
 
     @Override
     @SuppressWarnings("ReferenceEquality")
     public void uncaught(SimThread thread, Throwable thrown, boolean endsThread) {
-        judge.exceptions.add(thread, thrown);
+        judge.crashes.add(thread, thrown);
         // A future can also fail while the main code is still on the stack. Its task has then not ended.
         if (error != null && error.thread == thread && error.hasCaused(thrown)
                 && (endsThread || code.here().main().isEmpty())) {
-            judge.exceptions.ends(error, thrown, endsThread);
+            error.ends(thrown, endsThread);
         }
     }
 
@@ -229,6 +321,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     /** Compares the side effects. Call it after a test method, because its teardown may stop the service. */
     public void methodEnds() {
         hasMethodEnded = true;
+        program.mayBeBackInTest();
         comparison.methodEnds();
     }
 
@@ -236,7 +329,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     @Override
     public void testEnds() {
         hasTestEnded = true;
-        timing.settle(judge.leaks.connections::check);
+        timing.settle(judge.leaks.resources.connections::check);
     }
 
     /** Ends the error, and gives other threads time to close what is open. Call it when the test's body has ended. */
@@ -252,14 +345,21 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
             testEnds();
         }
         timing.settle(() -> observe(_ -> Optional.of(judge.hasOpenResources())).orElse(false));
-        judge.bodyEnds();
+        if (RealMode.get(judge::bodyEnds)) {
+            var _ = timing.pause(KEEP_ALIVE_NANOS);
+        }
     }
 
     /** Also judges the run. */
     @Override
     public void end(@Nullable Throwable failure) {
         super.end(failure);
-        RealMode.run(() -> judge.end(failure, calls.frequent()));
+        ErrorPath path = error;
+        if (path != null) {
+            RealMode.run(() -> judge.end(path, failure));
+        } else if (planned.isEmpty()) {
+            RealMode.run(() -> judge.endWithoutFault(calls.frequent()));
+        }
     }
 
     @Override

@@ -13,7 +13,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The path of an injected error: its call, the handlers that catch it, and the code that receives it. Use it in real mode. */
@@ -30,6 +32,9 @@ final class ErrorPath {
     final Calls.Peer peer;
     final OwnStack stack;
     final long nanos;
+    /** The number of calls that the tests had made, and that of the call that it hits, as {@link TestCalls#callOf} has it. */
+    long sequence;
+    Optional<Long> testCall = Optional.empty();
 
     /** The handlers of the main code that the error has passed in its own thread, up to the one that ended it. */
     final List<Handler> handlers = new ArrayList<>();
@@ -47,11 +52,17 @@ final class ErrorPath {
     boolean hasReachedFramework;
     /** Whether another thread has caught it, as after reading a future. */
     boolean hasReachedOtherThread;
+    /** Whether a method of the tests has got it as an argument. */
+    boolean hasReachedCallback;
     boolean isLogged;
+    /** Whether the same call has succeeded since. */
+    boolean isMadeUp;
     /** Whether it has ended its thread or a task. */
     boolean isUncaught;
     /** Whether that task was submitted to an executor, which shows the exception only to a reader of its future. */
     boolean isInFuture;
+    /** Whether it has ended a thread that has its own handler for that. */
+    boolean hasOwnHandler;
 
     private final MainCode code;
     /** The exceptions that the error has caused, although they do not name it. */
@@ -107,6 +118,7 @@ final class ErrorPath {
     boolean isIn(Throwable thrown) {
         try {
             return CauseChain.withSuppressed(thrown).anyMatch(each -> isIn(String.valueOf(each.getMessage()))
+                    || (planned.error() == CallError.INTERRUPT && InterruptOracle.isInterrupt(each))
                     || replacements.stream().anyMatch(known -> known == each));
         } catch (RuntimeException brokenGetter) {
             return false;
@@ -185,7 +197,8 @@ final class ErrorPath {
         }
         OwnStack own = code.of(thrown);
         boolean isReplacement = last().map(handler -> own.main().stream().anyMatch(handler::contains))
-                .orElseGet(() -> first == null ? (isDelegated || thrown instanceof IOException) && isInCall(own)
+                .orElseGet(() -> first == null ? (isDelegated || !planned.error().isThrown() || thrown instanceof IOException
+                        || call == SystemCall.RESOLVE) && isInCall(own)
                         : isTranslation(own));
         if (isReplacement) {
             replacements.add(thrown);
@@ -208,6 +221,25 @@ final class ErrorPath {
                         .equals(other.own().subList(1, other.own().size()));
     }
 
+    /** Notes that its thread, or its task, ends with it. */
+    void ends(Throwable thrown, boolean isThread) {
+        if (isOfDriver() || !stack.callers().isEmpty()) {
+            hasReachedTest = true;
+        } else if (!isUncaught) {
+            first = first == null ? CauseChain.root(thrown) : first;
+            isUncaught = true;
+            isInFuture = !isThread && Stream.of(thrown.getStackTrace())
+                    .anyMatch(frame -> frame.getClassName().equals(FutureTask.class.getName()));
+            hasOwnHandler = isThread && !(thread.visible().getUncaughtExceptionHandler() instanceof ThreadGroup);
+        }
+    }
+
+    /** Returns whether an object is its exception, or one that has replaced it. This calls no method of the program. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean is(Object object) {
+        return object instanceof Throwable && (object == first || replacements.stream().anyMatch(known -> known == object));
+    }
+
     /** Notes a warning or an error in a log, with its exception or null. */
     @SuppressWarnings("ReferenceEquality")
     void logged(SimThread by, String text, @Nullable Throwable thrown, long now) {
@@ -228,23 +260,6 @@ final class ErrorPath {
     /** Returns whether the test has got the error. The handlers in assertions such as {@code assertThrows} are not observed. */
     boolean hasReachedCaller() {
         return hasReachedTest || (isOfDriver() && last().filter(Handler::alwaysThrows).isPresent());
-    }
-
-    /** Returns whether the error has ended the loop around one of its thread's frames. */
-    boolean hasLeft(StackTraceElement loop, List<StackTraceElement> frames) {
-        return isUncaught || absorber().filter(handler -> OwnStack.isSameMethod(handler.frame, loop)
-                ? !handler.canReach(loop)
-                : frames.stream().skip(frames.indexOf(loop))
-                        .anyMatch(outer -> OwnStack.isSameMethod(outer, handler.frame)
-                                && !handler.canReach(outer)))
-                .isPresent();
-    }
-
-    /** Returns whether a frame of the call's stack is in the method that has ended the error, or further out. */
-    boolean isOutsideAbsorber(StackTraceElement frame) {
-        return absorber().filter(handler -> stack.main().stream()
-                .dropWhile(inner -> !OwnStack.isSameMethod(inner, handler.frame))
-                .anyMatch(outer -> OwnStack.isSameMethod(outer, frame))).isPresent();
     }
 
     /** Returns the line of the handler that has ended the error, or else that of its task, or of the call. */

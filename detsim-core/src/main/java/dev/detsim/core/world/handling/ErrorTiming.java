@@ -2,9 +2,11 @@ package dev.detsim.core.world.handling;
 
 import dev.detsim.Fault;
 import dev.detsim.core.time.Clock;
+import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.injection.Effects;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -42,13 +44,33 @@ final class ErrorTiming {
         });
     }
 
-    /** A test that expects success would tear everything down before a background thread has shown its reaction. */
+    /**
+     * Pauses the test, and again for as long as {@code goesOn} is true. A test that expects success would tear everything down before a
+     * background thread has shown its reaction.
+     */
     @SuppressWarnings("ReferenceEquality")
-    void pauseTest(ErrorPath path, Runnable beforeItResumes) {
-        threads.list().stream()
-                .filter(other -> other != path.thread && (other.number == 0 || code.of(other).isDriver()))
-                .forEach(driver -> stepper.turns.delay(driver.state, PAUSE_NANOS));
-        var _ = clock.after(PAUSE_NANOS - 1, beforeItResumes);
+    void pauseTest(ErrorPath path, BooleanSupplier goesOn) {
+        pause(threads.list().stream()
+                .filter(other -> other != path.thread && (other.number == 0 || code.of(other).isDriver())).toList(),
+                goesOn);
+    }
+
+    private void pause(List<SimThread> drivers, BooleanSupplier goesOn) {
+        drivers.forEach(driver -> stepper.turns.delay(driver.state, PAUSE_NANOS));
+        var _ = clock.after(PAUSE_NANOS - 1, () -> {
+            if (goesOn.getAsBoolean()) {
+                pause(drivers, goesOn);
+            }
+        });
+    }
+
+    /** Pauses all other threads until a wait that begins now has timed out. */
+    @SuppressWarnings("ReferenceEquality")
+    void pauseOthers(SimThread waiting, long timeoutNanos) {
+        long nanos = timeoutNanos + timeoutNanos / 64 + TimeUnit.MILLISECONDS.toNanos(1);
+        var others = threads.list().stream().filter(other -> other != waiting).toList();
+        others.forEach(other -> stepper.turns.delay(other.state, nanos));
+        var _ = clock.after(nanos - 1, () -> others.forEach(other -> other.state.holdUp(0)));
     }
 
     /** Pauses the running thread, and returns whether it could be paused. */

@@ -6,7 +6,6 @@ import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.IncrementInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
-import java.lang.classfile.instruction.LoadInstruction;
 import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.StoreInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
@@ -15,11 +14,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** A {@code catch} or {@code finally} block of the main code, and what its bytecode does with an exception. */
 final class Handler {
-    private static final Pattern LOGGER = Pattern.compile(".*(Log|Logger|Logging|/PrintStream)");
+    private static final Pattern LOGGER = Pattern.compile(".*(/\\w*Log(ger|ging)?(?![a-z])\\w*|/PrintStream)");
     private static final Pattern QUIET = Pattern.compile("(is)?(?i:debug|trace|fine|finer|finest)(Enabled)?");
 
     /** Its first line. */
@@ -59,11 +57,6 @@ final class Handler {
                 : "catch";
     }
 
-    /** Returns whether the method can get from it to another frame's line. */
-    boolean canReach(StackTraceElement other) {
-        return entries.isEmpty() || after().stream().anyMatch(at -> code.lines.get(at) == other.getLineNumber());
-    }
-
     /** Returns whether a frame is at one of its own lines. */
     boolean contains(StackTraceElement other) {
         return OwnStack.isSameMethod(frame, other)
@@ -88,32 +81,6 @@ final class Handler {
             case InvokeInstruction call -> code.isStatement(at) && !isLogging(call);
             default -> false;
         });
-    }
-
-    /** Returns whether it does more than log, and reads the exception, so that it may pass it on. */
-    boolean mayPassOn() {
-        return reacts() && (slots().isEmpty() || loads().findAny().isPresent());
-    }
-
-    /** Returns whether it gives the exception to other code, such as a listener, and then throws. */
-    boolean reportsAndThrows() {
-        return alwaysThrows() && loads().anyMatch(at -> code.instructions.get(at + 1) instanceof InvokeInstruction call
-                && code.isStatement(at + 1) && !isLogging(call) && call.typeSymbol().parameterCount() > 0
-                && !call.name().stringValue().matches("addSuppressed|initCause"));
-    }
-
-    /** Returns the local variables that have the exception. */
-    private List<Integer> slots() {
-        return entries.stream().map(entry -> code.instructions.get(start(entry)))
-                .flatMap(first -> first instanceof StoreInstruction store ? Stream.of(store.slot()) : Stream.empty())
-                .toList();
-    }
-
-    /** Returns the instructions that read the exception. */
-    private Stream<Integer> loads() {
-        var slots = slots();
-        return block.stream()
-                .filter(at -> code.instructions.get(at) instanceof LoadInstruction load && slots.contains(load.slot()));
     }
 
     /** Returns whether it always logs above the debug level. A test often runs with its loggers turned off. */

@@ -12,26 +12,33 @@ import dev.detsim.core.plan.MainCallError;
 import dev.detsim.core.plan.MissedPlace;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.symptom.Symptoms;
+import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.HandlingBug;
+import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.HandlingSurvey;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.symptoms.Exceptions;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Holds the oracles of a run, and turns what they find into its verdict. Use it in real mode. */
 final class HandlingJudge {
+    final TestCalls tests;
     final LeakOracle leaks;
-    final ListenerOracle listeners;
-    final ExceptionOracle exceptions;
+    final Listeners listeners = new Listeners();
+    final CrashOracle crashes;
     final RetryOracle retries;
+    final HangOracle hangs;
+    final InterruptOracle interrupts;
 
     private final MainCode code;
     private final Threads threads;
@@ -44,6 +51,7 @@ final class HandlingJudge {
     /** The ID of the test during which the error was injected. */
     private String test = "";
     private @Nullable Throwable firstFailure;
+    private Optional<BackgroundWork> work = Optional.empty();
     private boolean hasBodyEnded;
     private List<String> usual = List.of();
     private List<HandlingBug> bugs = List.of();
@@ -54,23 +62,47 @@ final class HandlingJudge {
         this.comparison = comparison;
         this.code = code;
         this.threads = threads;
-        leaks = new LeakOracle(code);
-        listeners = new ListenerOracle(code);
-        exceptions = new ExceptionOracle(code);
-        retries = new RetryOracle(code);
         oracle = settings.get(PlanSettings.Option.ORACLE);
         expected = Set.copyOf(List.of(settings.get(PlanSettings.Option.USUAL).orElse("").split(",")));
+        tests = new TestCalls(code);
+        leaks = new LeakOracle(code, threads, tests, this::isUsual);
+        crashes = new CrashOracle(code);
+        retries = new RetryOracle(code);
+        hangs = new HangOracle(code);
+        interrupts = new InterruptOracle(code);
     }
 
-    /** Notes the error, and returns whether its thread serves a port. */
-    boolean injected(ErrorPath path, String runningTest) {
+    /** Returns whether the test shows something without a fault. */
+    boolean isUsual(String key) {
+        return expected.contains(Verdicts.hash(key));
+    }
+
+    /** Returns whether the work that makes the plan's call goes on without a fault. A saved finding of stopped work says so too. */
+    boolean expectsWork() {
+        return isUsual(BackgroundWork.WAITS) || isUsual(BackgroundWork.RECURS)
+                || Stream.of(HandlingOracle.LISTENER, HandlingOracle.THREAD)
+                        .anyMatch(stop -> oracle.filter(own -> own.startsWith(stop.word() + " ")).isPresent());
+    }
+
+    /** Returns the work that is watched. */
+    Optional<BackgroundWork> work() {
+        return work;
+    }
+
+    void watch(BackgroundWork watched) {
+        work = Optional.of(watched);
+    }
+
+    /** Notes the error. */
+    void injected(ErrorPath path, String runningTest) {
         comparison.injected(path, new Verdicts(path, expected));
         error = path;
         latest = path;
         test = runningTest;
-        leaks.injected(path);
-        exceptions.injected();
-        return listeners.watch(path);
+        crashes.injected();
+        if (path.planned.error() == CallError.INTERRUPT) {
+            interrupts.interrupted(path.thread);
+        }
     }
 
     /** Notes that a lasting error hits another call. */
@@ -78,18 +110,28 @@ final class HandlingJudge {
     void failsAgain(ErrorPath again) {
         if (error != null && again.thread == error.thread && !error.hasReachedTest && !error.hasReachedFramework) {
             latest = again;
-            leaks.injected(again);
         }
     }
 
     /** Notes that a thread enters a handler. */
     void caught(SimThread thread, Throwable thrown) {
         Stream.of(error, latest).filter(Objects::nonNull).distinct().forEach(path -> path.caught(thread, thrown));
+        if (error != null && error.planned.error() == CallError.INTERRUPT && code.here().entry().isEmpty()) {
+            interrupts.got(thrown);
+        }
+    }
+
+    /** Notes that a method of the tests gets an exception. */
+    void isTold(Throwable thrown) {
+        if (error != null && !error.hasReachedCallback && error.hasCaused(thrown)) {
+            error.hasReachedCallback = code.here().main().isEmpty();
+        }
     }
 
     /** Notes the failure of a test. */
     void failed(SimThread thread, Throwable failure) {
-        exceptions.add(thread, failure);
+        crashes.add(thread, failure);
+        interrupts.got(failure);
         if (error != null && error.hasCaused(failure)) {
             error.hasReachedTest = true;
         } else if (error != null) {
@@ -100,52 +142,70 @@ final class HandlingJudge {
 
     /** Returns whether it pays to wait for the program to close something. */
     boolean hasOpenResources() {
-        return firstFailure != null ? leaks.hasSuspects()
-                : leaks.keys().map(Verdicts::hash).anyMatch(key -> !expected.contains(key));
+        return error == null ? !leaks.resources.list().isEmpty()
+                : !leaks.candidates(lastFailure(), firstFailure == null).isEmpty();
     }
 
-    void bodyEnds() {
+    /** Returns the latest call that has failed, with what has become of the error. */
+    private ErrorPath lastFailure() {
+        ErrorPath first = requireNonNull(error);
+        ErrorPath last = requireNonNull(latest);
+        last.hasReachedTest |= first.hasReachedTest;
+        last.isUncaught |= first.isUncaught;
+        last.isInFuture |= first.isInFuture;
+        return last;
+    }
+
+    /** Looks for leaks, and returns whether it pays to wait for idle threads to end. */
+    boolean bodyEnds() {
         hasBodyEnded = true;
+        return error != null && leaks.look(lastFailure(), hasPassed());
     }
 
-    /** Asks the oracles, given the run's failure and the keys of its frequent calls. */
-    void end(@Nullable Throwable failure, Stream<String> frequent) {
-        ErrorPath path = error;
-        if (path == null) {
-            usual = Stream
-                    .of(leaks.keys(), exceptions.keys(), frequent,
-                            comparison.shapes())
-                    .flatMap(keys -> keys).map(Verdicts::hash).distinct().sorted().toList();
-            return;
-        }
+    /** Takes the keys of a control run, which are all that it shows. */
+    void controlEnds(List<String> keys) {
+        usual = keys.stream().map(Verdicts::hash).toList();
+    }
+
+    /** Describes a run without a fault, given the keys of its frequent calls. */
+    void endWithoutFault(Stream<String> frequent) {
+        usual = Stream.of(leaks.keys(), crashes.keys(), listeners.keys(), frequent, comparison.shapes())
+                .flatMap(keys -> keys).map(Verdicts::hash).distinct().sorted().toList();
+    }
+
+    /** Asks the oracles, given the run's failure. */
+    void end(ErrorPath path, @Nullable Throwable failure) {
         var verdicts = new Verdicts(path, expected);
-        var outcome = new OutcomeOracle(code, path, verdicts);
-        listeners.judge(path, verdicts);
-        exceptions.judge(path, verdicts);
+        BooleanSupplier isKept = () -> new Reachability(threads).leadsTo(tests.held(), path::is);
+        var outcome = new OutcomeOracle(code, path, isKept, verdicts);
+        work.filter(BackgroundWork::hasStopped).ifPresent(own -> new StopOracle(own, this::isUsual, path, verdicts)
+                .judge(path.hasOwnHandler || path.hasReachedCallback || refusesCalls()));
+        crashes.judge(path, verdicts);
         retries.judge(path, hasPassed(), verdicts);
-        boolean hangs = failure instanceof DeadlockError || failure instanceof TimeLimitError;
-        if (hangs) {
+        interrupts.judge(path, verdicts);
+        boolean isHung = failure instanceof DeadlockError || failure instanceof TimeLimitError;
+        if (isHung) {
             comparison.hangs();
+            var _ = leaks.look(lastFailure(), false);
         }
         comparison.judge(verdicts);
-        // A process that has exited has closed everything.
-        if (hasBodyEnded || hangs) {
-            ErrorPath last = requireNonNull(latest);
-            last.hasReachedTest |= path.hasReachedTest;
-            last.isUncaught |= path.isUncaught;
-            last.isInFuture |= path.isInFuture;
-            leaks.judge(last, hasPassed(), verdicts.of(last));
-        }
+        leaks.judge(lastFailure(), verdicts.of(lastFailure()));
         if (firstFailure != null) {
             outcome.judgeFailure(firstFailure);
+        } else if (hasPassed()) {
+            outcome.judgeSilence();
         }
-        outcome.judgeSilence(hasPassed());
-        if (hangs || firstFailure != null) {
-            threads.list().stream().filter(thread -> thread.deadline() == Long.MAX_VALUE).map(code::of)
-                    .filter(OwnStack::isDriver).forEach(outcome::judgeWait);
+        if (isHung || firstFailure != null) {
+            threads.list().forEach(
+                    thread -> hangs.judge(thread, path, path.hasReachedCaller() || path.hasReachedCallback, verdicts));
         }
         bugs = verdicts.bugs();
         all = verdicts.all();
+    }
+
+    /** Returns whether the main code has thrown the test's failure on purpose, as a service does that has noted its own stop. */
+    private boolean refusesCalls() {
+        return firstFailure != null && code.of(firstFailure).isInMain() && !Exceptions.isAccidental(firstFailure);
     }
 
     private boolean hasPassed() {

@@ -1,10 +1,18 @@
 package dev.detsim.core.world.handling;
 
+import dev.detsim.core.trace.CallError;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
+import java.sql.Driver;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
+import java.sql.SQLTransientConnectionException;
+import java.sql.Statement;
+import java.sql.Wrapper;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** The JDBC connections that the main code has obtained. A pool can close one in many ways, so each is asked for its state after the test. */
 final class JdbcConnections {
@@ -21,7 +29,7 @@ final class JdbcConnections {
     static final class Handle {
         /** What the latest check has found. A connection that was never checked counts as closed. */
         State state = State.CLOSED;
-        private final Connection connection;
+        final Connection connection;
 
         private Handle(Connection connection) {
             this.connection = connection;
@@ -32,6 +40,30 @@ final class JdbcConnections {
     static boolean isInDataSource() {
         return WALKER
                 .walk(frames -> frames.anyMatch(frame -> DataSource.class.isAssignableFrom(frame.getDeclaringClass())));
+    }
+
+    /** Returns whether the running thread is inside a driver or a pool, other than one of the main code. Call it in real mode. */
+    static boolean isInDriver(MainCode code) {
+        return WALKER.walk(frames -> frames.map(StackWalker.StackFrame::getDeclaringClass)
+                .anyMatch(type -> (Wrapper.class.isAssignableFrom(type) || Driver.class.isAssignableFrom(type))
+                        && !code.isMain(type.getName())));
+    }
+
+    /**
+     * Returns the exception of a call that the database refuses, and leaves the state that JDBC specifies for it. The connection stays usable.
+     * This runs the program's code.
+     */
+    static SQLException fail(@Nullable Object receiver, String method) throws SQLException {
+        String message = CallError.SQL_ERROR.message();
+        if (receiver instanceof Connection connection && method.equals("commit")) {
+            connection.rollback();
+            return new SQLTransactionRollbackException(message, "40001");
+        } else if (receiver instanceof Statement statement && method.endsWith("Batch")) {
+            statement.clearBatch();
+            return new BatchUpdateException(message, "HY000", new int[0]);
+        }
+        return method.equals("getConnection") ? new SQLTransientConnectionException(message, "08001")
+                : new SQLException(message, "HY000");
     }
 
     /** Adds a connection. Call it in real mode. */

@@ -1,205 +1,126 @@
 package dev.detsim.core.world.handling;
 
 import dev.detsim.core.trace.HandlingOracle;
-import dev.detsim.core.trace.Location;
-import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.handling.Resource.Kind;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
-/** Finds the files, sockets, JDBC connections and locks that an error has left behind. Use it in real mode. */
+/**
+ * Finds what a fault has left behind, and the run without it does not. A resource that the failed call has opened is a leak if no caller can
+ * reach it. Any other one also needs a test that has made its {@linkplain TestCalls closing calls}. Use this class in real mode.
+ */
+@SuppressWarnings("ReferenceEquality")
 final class LeakOracle {
-    final JdbcConnections connections = new JdbcConnections();
+    /** Maximum number of resources that are looked for, because each is compared with each object. */
+    private static final int MOST = 64;
+
+    final Resources resources;
+    final HeldLocks locks;
 
     private final MainCode code;
-    private final Map<Object, Resource> open = new LinkedHashMap<>();
-    /** The latest resource of each stack that the thread of the error had opened before it. */
-    private final List<Resource> beforeError = new ArrayList<>();
-    private final Map<String, Resource> latest = new HashMap<>(); // never iterated
-    private List<Object> locks = List.of();
+    private final Threads threads;
+    private final TestCalls tests;
+    private final Predicate<String> isUsual;
+    private List<Resource> leaks = List.of();
 
-    private static final class Resource {
-        final String what;
-        final SimThread thread;
-        final OwnStack stack;
-        /** Null unless it is a JDBC connection. */
-        JdbcConnections.@Nullable Handle connection;
-
-        Resource(String what, SimThread thread, OwnStack stack) {
-            this.what = what;
-            this.thread = thread;
-            this.stack = stack;
-        }
-
-        String key() {
-            return (connection == null ? "open " : "connect ") + Location.method(stack.place());
-        }
-
-        boolean isOpen() {
-            return connection == null || connection.state != JdbcConnections.State.CLOSED;
-        }
-
-        String text() {
-            return connection != null && connection.state == JdbcConnections.State.IN_TRANSACTION
-                    ? what + " of a transaction" : what;
-        }
-
-        String origin() {
-            return thread.number + " " + stack.id() + " " + stack.callers();
-        }
-    }
-
-    LeakOracle(MainCode code) {
+    LeakOracle(MainCode code, Threads threads, TestCalls tests, Predicate<String> isUsual) {
         this.code = code;
+        this.threads = threads;
+        this.tests = tests;
+        this.isUsual = isUsual;
+        resources = new Resources(tests);
+        locks = new HeldLocks(code, tests);
     }
 
-    /** Notes that a thread opens a file or socket. Only those of the main code count, and no socket that a library may keep in a pool. */
-    void opened(Object handle, String what, SimThread thread, OwnStack stack) {
-        if (stack.isOfMain() && !(what.equals("socket") && stack.isInLibrary())) {
-            add(handle, new Resource(what, thread, stack));
-        }
+    private List<Resource> left(Optional<ErrorPath> error) {
+        return Stream.concat(resources.list().stream(), locks.list(error)).toList();
     }
 
-    /** Notes that a thread obtains a JDBC connection. */
-    void connected(Object connection, SimThread thread, OwnStack stack) {
-        if (stack.isOfMain() && !JdbcConnections.isInDataSource()) {
-            var resource = new Resource("JDBC connection", thread, stack);
-            resource.connection = connections.add(connection);
-            add(resource.connection, resource);
-        }
-    }
-
-    private void add(Object handle, Resource resource) {
-        open.put(handle, resource);
-        latest.put(resource.origin(), resource);
-    }
-
-    void closed(Object handle) {
-        open.remove(handle);
-    }
-
-    /** Notes what a thread has when its call fails. Earlier resources from the same stack belong to calls that have returned. */
-    @SuppressWarnings("ReferenceEquality")
-    void injected(ErrorPath error) {
-        locks = error.thread.ownedLocks();
-        beforeError.clear();
-        open.values().stream().filter(each -> each.thread == error.thread && latest.get(each.origin()) == each)
-                .forEach(beforeError::add);
-    }
-
-    private Stream<Resource> alive() {
-        return open.values().stream().filter(resource -> resource.isOpen() && resource.thread.process.alive());
-    }
-
-    /** Returns the keys of the resources that are open now. */
+    /** Returns the keys that describe the end of a run without a fault. */
     Stream<String> keys() {
-        return alive().map(Resource::key);
+        return Stream.concat(resources.keys(left(Optional.empty())), tests.closingKeys());
     }
 
-    /** Returns whether the thread of the error has left one of its resources open so far. */
-    boolean hasSuspects() {
-        return alive().anyMatch(beforeError::contains);
+    /** Returns the resources that may be leaks, before it is known which ones can be reached. Those of the failed call come first. */
+    List<Resource> candidates(ErrorPath error, boolean hasPassed) {
+        var left = left(Optional.of(error));
+        boolean mayHaveClosed = hasPassed || !tests.closed(isUsual, error.testCall.orElse(0L)).isEmpty();
+        var own = left.stream().filter(resource -> isOfFailedCall(resource, error)).limit(MOST)
+                .filter(resource -> Resources.isSurplus(resource, left, isUsual) || isLostWithItsCall(resource, error));
+        var others = left.stream()
+                .filter(resource -> mayHaveClosed && resource.kind != Kind.LOCK && !isOfFailedCall(resource, error))
+                .limit(MOST).filter(resource -> Resources.isSurplus(resource, left, isUsual));
+        return Stream.concat(own, others).toList();
     }
 
-    /** Judges the end of a run. If the test has passed, it has closed all that it closes without an error. */
-    void judge(ErrorPath error, boolean hasPassed, Verdicts verdicts) {
-        var running = code.of(error.thread).main();
-        for (Resource resource : alive().toList()) {
-            var owner = ownerOf(resource, error);
-            boolean isLost = owner.filter(frame -> running.stream().noneMatch(now -> OwnStack.isSameMethod(now, frame))
-                    && isLost(resource, frame, error)).isPresent()
-                    && ((!hasPassed && resource.connection == null) || !verdicts.isUsual(resource.key()));
-            // After a lasting error, it is unknown which of the failed calls has kept a passing test from closing a resource.
-            if (isLost || (hasPassed && resource.connection == null && error.planned.isOnce() && !error.hasReachedTest
-                    && !verdicts.isUsual(resource.key()))) {
-                verdicts.add(HandlingOracle.LEAK, true, owner.orElseGet(() -> closerOf(resource, error)),
-                        "the %s is never closed. It was opened at %s".formatted(resource.text(),
-                                Verdicts.frames(resource.stack.main())));
+    private static boolean isOfFailedCall(Resource resource, ErrorPath error) {
+        return resource.thread == error.thread && resource.ownerAt(error.stack).isPresent()
+                && error.testCall.filter(call -> resource.sequence >= call).isPresent();
+    }
+
+    /** A test that has ended early may leave no more than usual, because it has opened less. */
+    private boolean isLostWithItsCall(Resource resource, ErrorPath error) {
+        return !resource.kind.isOftenKept() && error.hasLeftMainCode() && !isUsual.test(resource.key());
+    }
+
+    /** Finds the leaks, and returns whether a thread is among them. An idle thread of a pool may yet end by itself. */
+    boolean look(ErrorPath error, boolean hasPassed) {
+        var lost = new ArrayList<>(candidates(error, hasPassed));
+        lost.removeIf(resource -> isInUse(resource, error));
+        var closed = tests.closed(isUsual, error.testCall.orElse(0L));
+        var reachability = new Reachability(threads);
+        // A test that leaves some resources in any case has not closed its objects.
+        var kept = lost.stream().filter(resource -> resource.kind != Kind.LOCK
+                && !resource.kind.isOftenKept() && Resources.isEverLeft(resource.kind, isUsual)).toList();
+        lost.removeAll(reachability.byCallers(tests.held(), List.of(), kept));
+        boolean hasClosedAll = hasPassed && !error.hasReachedTest;
+        lost.removeAll(reachability.byCallers(tests.held(), hasClosedAll ? tests.held() : closed,
+                lost.stream().filter(resource -> resource.kind != Kind.LOCK).toList()));
+        var others = lost.stream().filter(resource -> !isOfFailedCall(resource, error) && !hasClosedAll).toList();
+        var ofClosed = reachability.from(closed, others);
+        lost.removeIf(resource -> others.contains(resource) && !ofClosed.contains(resource));
+        // If only some of them are too many, those from an unusual place are the ones.
+        var unusual = lost.stream().filter(resource -> !isUsual.test(resource.key()) || isOfFailedCall(resource, error))
+                .toList();
+        leaks = unusual.isEmpty() ? lost : unusual;
+        return leaks.stream().anyMatch(resource -> resource.kind == Kind.THREAD);
+    }
+
+    /** A local variable may hold a resource while the method that has opened it runs, or while a thread waits for a socket. */
+    private boolean isInUse(Resource resource, ErrorPath error) {
+        var running = code.of(resource.thread).own();
+        var owners = isOfFailedCall(resource, error) ? resource.ownerAt(error.stack).stream().toList()
+                : resource.stack.main();
+        return (resource.kind != Kind.THREAD
+                && owners.stream().anyMatch(owner -> running.stream().anyMatch(now -> OwnStack.isSameMethod(now, owner))))
+                || (resource.kind == Kind.SOCKET && threads.list().stream()
+                        .anyMatch(thread -> thread.awaitsDevice && thread.number > resource.thread.number
+                                && code.of(thread).hasOnlyMain() && !code.of(thread).jdkCall().endsWith("accept")));
+    }
+
+    /** Reports the leaks that are still there. */
+    void judge(ErrorPath error, Verdicts verdicts) {
+        var left = resources.list();
+        for (Resource resource : leaks) {
+            var place = resource.ownerAt(error.stack).filter(_ -> isOfFailedCall(resource, error))
+                    .orElseGet(() -> closerOf(resource, error));
+            String origin = Verdicts.frames(resource.stack.main());
+            if (resource.kind == Kind.LOCK) {
+                verdicts.add(HandlingOracle.LOCK, resource.what.equals("lock"), place,
+                        "the thread [%s] never releases the %s. It was acquired at %s".formatted(error.thread.name(),
+                                resource.what, origin));
+            } else if (left.contains(resource) && resource.kind.isOftenKept()) {
+                verdicts.add(HandlingOracle.LEFTOVER, false, place,
+                        "the %s is still there at the end. It was created at %s".formatted(resource.text(), origin));
+            } else if (left.contains(resource)) {
+                verdicts.add(HandlingOracle.LEAK, true, place,
+                        "the %s is never closed. It was opened at %s".formatted(resource.text(), origin));
             }
         }
-        if (error.thread.ownedLocks().stream().anyMatch(lock -> isAmong(lock, locks))) {
-            judgeLock(error, running, verdicts);
-        }
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    private static boolean isAmong(Object lock, List<Object> others) {
-        return others.stream().anyMatch(other -> other == lock);
-    }
-
-    private void judgeLock(ErrorPath error, List<StackTraceElement> running, Verdicts verdicts) {
-        for (var frame : error.stack.own().isEmpty() ? List.<StackTraceElement>of() : error.stack.main()) {
-            var line = code.codeAt(frame).lineOfLock();
-            if (line.isPresent() && running.stream().noneMatch(now -> OwnStack.isSameMethod(now, frame))
-
-                    && !code.codeAt(frame).unlocksInFinally()) {
-                var place = new StackTraceElement(frame.getClassName(), frame.getMethodName(), frame.getFileName(),
-                        line.getAsInt());
-                verdicts.add(HandlingOracle.LOCK, true, place, "the method has ended without unlock, and the thread ["
-                        + error.thread.name() + "] holds the lock forever");
-                return;
-            }
-        }
-    }
-
-    /** Returns the line at which the innermost method that was running at the error has opened a resource. */
-    private Optional<StackTraceElement> ownerOf(Resource resource, ErrorPath error) {
-        var opened = resource.stack.main().reversed();
-        var failed = error.stack.main().reversed();
-        if (!beforeError.contains(resource) || !resource.stack.callers().equals(error.stack.callers())) {
-            return Optional.empty();
-        }
-        int depth = 0;
-        while (depth + 1 < Math.min(opened.size(), failed.size()) && opened.get(depth).equals(failed.get(depth))
-                && OwnStack.isSameMethod(opened.get(depth + 1), failed.get(depth + 1))) {
-            depth++;
-        }
-        int line = failed.get(depth).getLineNumber();
-        // If the opening call itself fails, an open resource is that of an earlier call.
-        boolean isReopening = error.call.word().equals("open") && resource.stack.id() == error.stack.id();
-        return Optional.of(opened.get(depth)).filter(frame -> !isReopening && frame.getLineNumber() <= line
-                && OwnStack.isSameMethod(frame, failed.get(opened.indexOf(frame))));
-    }
-
-    /** Returns whether no object can still have the resource, so that not even a careful caller could close it. */
-    private boolean isLost(Resource resource, StackTraceElement owner, ErrorPath error) {
-        var inner = resource.stack.main().subList(0, resource.stack.main().lastIndexOf(owner));
-        var outer = error.stack.main().subList(
-                error.stack.main().size() - (resource.stack.main().size() - inner.size()), error.stack.main().size());
-        var unwound = outer.stream().takeWhile(frame -> error.absorber()
-                .filter(handler -> OwnStack.isSameMethod(handler.frame, frame)).isEmpty()).toList();
-        boolean isThrown =
-                error.hasReachedTest || error.hasReachedFramework || error.isUncaught || !error.handlers.isEmpty();
-        boolean isAbsorbedInside = error.absorber().filter(handler -> outer.stream()
-                .noneMatch(frame -> OwnStack.isSameMethod(handler.frame, frame))).isPresent();
-        if (!isThrown || isAbsorbedInside) {
-            return false;
-        }
-        // A constructor that throws never returns the object that has the resource.
-        return unwound.stream().anyMatch(LeakOracle::isConstructor)
-                || (!unwound.isEmpty() && !mayKeep(resource, owner, outer.getFirst().getLineNumber() - 1)
-                        && inner.stream()
-                                .noneMatch(
-                                        frame -> !isConstructor(frame) && mayKeep(resource, frame, Integer.MAX_VALUE)));
-    }
-
-    /** A {@code Socket} gets its descriptor only when it is first used, perhaps long after it was stored. */
-    private boolean mayKeep(Resource resource, StackTraceElement frame, int lastLine) {
-        var method = code.codeAt(frame);
-        boolean isFirstUse = frame.equals(resource.stack.place())
-                && resource.stack.jdkCall().matches("\\w*Socket(Impl)?\\.(?!<init>|accept).*");
-        var first = isFirstUse ? method.lineOfNewSocket() : OptionalInt.of(frame.getLineNumber());
-        return first.isEmpty() || method.mayKeep(first.getAsInt(), lastLine);
-    }
-
-    private static boolean isConstructor(StackTraceElement frame) {
-        return frame.getMethodName().equals("<init>");
     }
 
     /** A resource that an earlier call has opened is usually closed by its own class. */

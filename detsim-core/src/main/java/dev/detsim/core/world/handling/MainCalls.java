@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,13 +34,15 @@ final class MainCalls {
     private static final class Site {
         final SystemCall call;
         final OwnStack stack;
+        final boolean isInBackground;
         final Set<String> tests = new LinkedHashSet<>();
         final Sample first;
         Sample middle;
         Sample last;
         int visits;
 
-        Site(SystemCall call, OwnStack stack, Sample first) {
+        Site(SystemCall call, OwnStack stack, Sample first, boolean isInBackground) {
+            this.isInBackground = isInBackground;
             this.call = call;
             this.stack = stack;
             this.first = first;
@@ -80,10 +83,10 @@ final class MainCalls {
     }
 
     /** Counts and lists a call. */
-    void list(SystemCall call, Delegations.Origin origin) {
+    void list(SystemCall call, Delegations.Origin origin, BooleanSupplier isInBackground) {
         OwnStack stack = origin.stack();
         var sample = new Sample(count(call, stack), origin.step(), clock.now());
-        Site site = sites.computeIfAbsent(Draws.key(stack.id(), call.name()), _ -> new Site(call, stack, sample));
+        Site site = sites.computeIfAbsent(Draws.key(stack.id(), call.name()), _ -> new Site(call, stack, sample, isInBackground.getAsBoolean()));
         site.middle = Integer.bitCount(++site.visits) == 1 ? sample : site.middle;
         site.last = sample;
         site.tests.add(test);
@@ -94,7 +97,7 @@ final class MainCalls {
         return sites.entrySet().stream().map(entry -> {
             Site site = entry.getValue();
             var samples = Stream.of(site.first, site.middle, site.last).distinct().toList();
-            return new HandlingSurvey.Site(entry.getKey(), site.call, site.stack.place(),
+            return new HandlingSurvey.Site(entry.getKey(), site.call, site.stack.place(), site.isInBackground,
                     samples.stream().map(Sample::number).toList(),
                     samples.stream().map(effects).map(ExpectedEffects::toString).toList(), List.copyOf(site.tests));
         }).toList();
@@ -112,7 +115,7 @@ final class MainCalls {
 
     /** Returns the keys of the stacks that are {@link #FREQUENT}. */
     Stream<String> frequent() {
-        return sites.values().stream().filter(site -> site.visits >= FREQUENT)
+        return sites.values().stream().filter(site -> site.visits >= FREQUENT && !site.call.errors().isEmpty())
                 .map(site -> keyOf(site.call, site.stack));
     }
 

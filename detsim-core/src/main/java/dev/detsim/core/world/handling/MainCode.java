@@ -32,6 +32,7 @@ final class MainCode {
     private static final List<String> REACTIVE = List.of("reactor.core.", "io.smallrye.mutiny.", "io.reactivex.");
     /** Each frame as its source has it; empty if it is hidden. All cases of a search have the same frames. It is never iterated. */
     private static final Map<StackTraceElement, Optional<StackTraceElement>> SHOWN = PerBuild.map();
+    private static final Map<StackTraceElement, Boolean> INTERRUPTIBLE = PerBuild.map();
 
     private final Threads threads;
     private final MainNames names;
@@ -39,6 +40,7 @@ final class MainCode {
     private final Map<String, Role> roles = new HashMap<>(); // never iterated
     private final Map<String, Class<?>> classes = new HashMap<>(); // never iterated
     private final Map<Long, OwnStack> stacks = new HashMap<>(); // never iterated
+    private final Map<Long, Optional<OwnStack>> callbacks = new HashMap<>(); // never iterated
     private final Map<StackTraceElement, MethodCode> methods = new HashMap<>(); // never iterated
     private final Map<StackTraceElement, Optional<StackTraceElement>> intercepted = new HashMap<>(); // never iterated
 
@@ -75,7 +77,7 @@ final class MainCode {
         boolean isDriver = false;
         boolean isIntercepted = false;
         boolean isReactive = false;
-        String jdkCall = "";
+        StackTraceElement jdkFrame = null;
         var frames = Stream.of(stack).flatMap(frame -> SHOWN.computeIfAbsent(frame, MainCode::shown).stream()).toList();
         for (var shown : frames) {
             var target = own.isEmpty() ? interceptedBy(shown) : Optional.<StackTraceElement>empty();
@@ -88,7 +90,7 @@ final class MainCode {
             isReactive |= own.isEmpty() && REACTIVE.stream().anyMatch(frame.getClassName()::startsWith);
 
             if (role == Role.HIDDEN && hashed.isEmpty() && own.isEmpty()) {
-                jdkCall = Location.brief(frame).replaceFirst("\\(.*", "");
+                jdkFrame = frame;
             } else if (isInnermost && (role == Role.MAIN || role == Role.LIBRARY)) {
                 hashed.add(frame);
             }
@@ -101,7 +103,48 @@ final class MainCode {
         }
         return new OwnStack(CallStacks.hash(List.copyOf(hashed)), List.copyOf(main), List.copyOf(own),
                 !main.isEmpty() && !isIntercepted && hashed.getFirst().equals(main.getFirst()), isExempt,
-                isDriver, isReactive, jdkCall, entryOf(frames));
+                isDriver, isReactive, jdkFrame != null && INTERRUPTIBLE.computeIfAbsent(jdkFrame, MainCode::isInterruptible),
+                jdkFrame == null ? "" : Location.brief(jdkFrame).replaceFirst("\\(.*", ""), entryOf(frames));
+    }
+
+    private static boolean isInterruptible(StackTraceElement frame) {
+        return Stream.ofNullable(Class.forName(Object.class.getModule(), frame.getClassName()))
+                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .anyMatch(method -> method.getName().equals(frame.getMethodName())
+                        && List.of(method.getExceptionTypes()).contains(InterruptedException.class));
+    }
+
+    /** Returns the stack of the main code that has called the running method of a test; empty if other code has called it. */
+    Optional<OwnStack> belowCallback() {
+        var here = new Throwable();
+        return callbacks.computeIfAbsent(DetsimBacktraces.hash(here), _ -> {
+            var frames = Stream.of(DetsimBacktraces.originalFrames(here)).filter(Location::isShown).toList();
+            var callback = frames.getFirst();
+            // A bridge method has the name of the method that it calls.
+            return Optional.of(of(frames.stream().dropWhile(frame -> OwnStack.isSameMethod(frame, callback))
+                    .toArray(StackTraceElement[]::new))).filter(stack -> isTest(callback.getClassName()) && stack.isOfMain())
+                    .map(stack -> stack.calling(Location.method(callback)));
+        });
+    }
+
+    /** Returns whether a class that has been loaded belongs to the tests. */
+    boolean isTest(String className) {
+        return roles.computeIfAbsent(className, this::roleOf) == Role.TEST;
+    }
+
+    /** Returns whether a class belongs to the main code. */
+    boolean isMain(String className) {
+        return roles.computeIfAbsent(className, this::roleOf) == Role.MAIN;
+    }
+
+    /** Returns the outermost of some frames that is in a loop, or else the outermost. It only names the place of a finding. */
+    StackTraceElement loopIn(List<StackTraceElement> frames) {
+        return innermostLoopIn(frames.reversed());
+    }
+
+    /** Does the same for the innermost. */
+    StackTraceElement innermostLoopIn(List<StackTraceElement> frames) {
+        return frames.stream().filter(frame -> codeAt(frame).isInLoop()).findFirst().orElse(frames.getFirst());
     }
 
     private static Optional<StackTraceElement> shown(StackTraceElement frame) {

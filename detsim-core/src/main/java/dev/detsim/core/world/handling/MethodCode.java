@@ -10,7 +10,6 @@ import java.lang.classfile.Label;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.BranchInstruction;
 import java.lang.classfile.instruction.ExceptionCatch;
-import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.LineNumber;
@@ -19,7 +18,6 @@ import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.SwitchCase;
 import java.lang.classfile.instruction.TableSwitchInstruction;
 import java.lang.classfile.instruction.ThrowInstruction;
-import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -28,9 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.function.IntFunction;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,16 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The bytecode of the method of a frame, with the questions that oracles ask about its line. Without line numbers, it has no instructions. */
 final class MethodCode {
-    /** The calls with which a service waits for its next work. */
-    private static final Pattern WAITS =
-            Pattern.compile("(take|poll|sleep|wait|await|select|accept|park|receive|drain).*");
-    /** The calls that probably keep their argument. */
-    private static final Pattern KEEPS =
-            Pattern.compile("(add|put|offer|push|set|register|bind|attach|compute|submit|execute).*");
-
-    private static final Pattern LOCKS = Pattern.compile("lock|tryLock|lockInterruptibly");
-    private static final Pattern UNLOCKS = Pattern.compile("unlock");
-
     final List<Instruction> instructions = new ArrayList<>();
     final List<Integer> lines = new ArrayList<>();
     final List<ExceptionCatch> catches = new ArrayList<>();
@@ -110,11 +96,6 @@ final class MethodCode {
         return all().filter(at -> lines.get(at) == line && instructions.get(at) instanceof InvokeInstruction);
     }
 
-    private boolean isCall(int at, Pattern name) {
-        return instructions.get(at) instanceof InvokeInstruction call
-                && name.matcher(call.name().stringValue()).matches();
-    }
-
     /** Returns the positions that can follow an instruction without an exception. */
     IntStream successors(int at) {
         return switch (instructions.get(at)) {
@@ -146,67 +127,9 @@ final class MethodCode {
         return reached;
     }
 
-    private IntStream loopAround(int call) {
-        BitSet later = reachable(successors(call), this::successors);
-        return !later.get(call) ? IntStream.empty()
-                : later.stream().filter(at -> at == call || (instructions.get(at) instanceof InvokeInstruction
-                        && reachable(IntStream.of(at), this::successors).get(call)));
-    }
-
     /** Returns whether the line is in a loop. */
     boolean isInLoop() {
-        return calls().flatMap(this::loopAround).findAny().isPresent();
-    }
-
-    /** Returns whether the line is in a loop that waits for work. */
-    boolean isInServiceLoop() {
-        return calls().flatMap(this::loopAround).anyMatch(at -> isCall(at, WAITS));
-    }
-
-    /** Returns the last line up to the frame's that creates a {@code Socket} or a {@code ServerSocket}. */
-    OptionalInt lineOfNewSocket() {
-        return all().filter(at -> instructions.get(at) instanceof InvokeInstruction call
-                && (call.name().equalsString("<init>") ? call.owner().asInternalName() : call.name().stringValue())
-                        .matches("(java/net/|create)(Server)?Socket"))
-                .map(lines::get).filter(own -> own <= line).max();
-    }
-
-    /** Returns whether the method may keep an object somewhere between two lines. */
-    boolean mayKeep(int firstLine, int lastLine) {
-        return line < 0 || all().filter(at -> lines.get(at) >= firstLine && lines.get(at) <= lastLine)
-                .anyMatch(at -> isStoreOfObject(at) || (isCall(at, KEEPS)
-                        && ((InvokeInstruction) instructions.get(at)).typeSymbol().parameterList().stream()
-                                .anyMatch(MethodCode::isObject)));
-    }
-
-    /** An array that the same line creates, as for variable arguments, keeps nothing unless it is stored too. */
-    private boolean isStoreOfObject(int at) {
-        return switch (instructions.get(at)) {
-            case FieldInstruction field ->
-                (field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC)
-                        && isObject(field.typeSymbol());
-            case Instruction other -> other.opcode() == Opcode.AASTORE && all().noneMatch(
-                    same -> lines.get(same).equals(lines.get(at))
-                            && instructions.get(same).opcode() == Opcode.ANEWARRAY);
-        };
-    }
-
-    private static boolean isObject(ClassDesc type) {
-        return type.isClassOrInterface() && !type.equals(ConstantDescs.CD_String);
-    }
-
-    /** Returns the last line up to the frame's that takes a lock, if the method also releases one. */
-    OptionalInt lineOfLock() {
-        boolean unlocks = all().anyMatch(at -> isCall(at, UNLOCKS));
-        return all().filter(at -> unlocks && isCall(at, LOCKS))
-                .map(lines::get).filter(own -> own <= line).max();
-    }
-
-    /** Returns whether a {@code finally} block around the line releases a lock. */
-    boolean unlocksInFinally() {
-        return catches.stream().filter(entry -> entry.catchType().isEmpty() && coversLine(entry))
-                .flatMapToInt(entry -> reachable(IntStream.of(position(entry.handler())), this::successors).stream())
-                .anyMatch(at -> isCall(at, UNLOCKS));
+        return calls().anyMatch(call -> reachable(successors(call), this::successors).get(call));
     }
 
     private boolean coversLine(ExceptionCatch entry) {
@@ -224,21 +147,10 @@ final class MethodCode {
         return returnType.matches(".*(Future|Stage|Publisher|Deferred\\w*)|Mono|Flux|Uni|Multi");
     }
 
-    /** Returns whether the line calls a method with this name, and does not use its result. */
-    boolean ignoresResultOf(String method) {
-        return calls().filter(at -> isCall(at, Pattern.compile(Pattern.quote(method))))
-                .anyMatch(this::isStatement);
-    }
-
     /** Returns whether an instruction is a call that is made only for its effect. */
     boolean isStatement(int at) {
         return instructions.get(at) instanceof InvokeInstruction call && !call.name().equalsString("<init>")
                 && (call.typeSymbol().returnType().equals(ConstantDescs.CD_void)
                         || instructions.get(at + 1).opcode() == Opcode.POP);
-    }
-
-    /** Returns whether the method has a call with this name. */
-    boolean hasCall(String method) {
-        return all().anyMatch(at -> isCall(at, Pattern.compile(method)));
     }
 }

@@ -13,11 +13,12 @@ import java.util.List;
  * @param isExempt whether it loads a class, or is inside a logging library
  * @param isDriver whether a test framework is on it
  * @param isReactive whether the main code calls a library of reactive streams
+ * @param isInterruptible whether {@code jdkCall} declares an {@code InterruptedException}
  * @param jdkCall  the method of the JDK that the program calls
  * @param entry    the outermost method of the main code, followed by the lines of the tests that call it; empty if there is none
  */
 record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> own, boolean isInMain, boolean isExempt,
-        boolean isDriver, boolean isReactive, String jdkCall, String entry) {
+        boolean isDriver, boolean isReactive, boolean isInterruptible, String jdkCall, String entry) {
     /** Returns whether its I/O gets errors. */
     boolean isOfMain() {
         return !main.isEmpty() && !isExempt;
@@ -26,6 +27,16 @@ record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> o
     /** Returns whether no code of the tests is on it. */
     boolean hasOnlyMain() {
         return !main.isEmpty() && main.size() == own.size();
+    }
+
+    /** Returns whether no test waits for it: it is in a thread of the main code, or of a framework. */
+    boolean isInBackground() {
+        return hasOnlyMain() && !isDriver;
+    }
+
+    /** Returns whether it only lets time pass, so that its timeout is none. */
+    boolean isSleeping() {
+        return jdkCall.endsWith(".sleep");
     }
 
     /** Returns whether a library or an HTTP client of the JDK makes the call. Either may keep its connections in a pool. */
@@ -51,7 +62,12 @@ record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> o
     /** Returns the stack of a library's thread that works for other code. It has no own frames. */
     OwnStack workingFor(OwnStack origin) {
         return new OwnStack(Draws.mix(id + origin.id), origin.main, List.of(), false, isExempt || origin.isExempt,
-                false, origin.isReactive, jdkCall, "");
+                false, origin.isReactive, isInterruptible, jdkCall, "");
+    }
+
+    /** Returns this stack as that of a call of a callback. */
+    OwnStack calling(String callback) {
+        return new OwnStack(Draws.key(id, callback), main, own, isInMain, isExempt, isDriver, isReactive, false, "", entry);
     }
 
     /** Returns whether two frames are in the same method. */

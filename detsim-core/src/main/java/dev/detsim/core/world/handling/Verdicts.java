@@ -1,6 +1,7 @@
 package dev.detsim.core.world.handling;
 
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.Location;
@@ -61,7 +62,12 @@ final class Verdicts {
         var details = new ArrayList<>(List.of("place:   " + Location.brief(place), "fault:   " + fault(),
                 "         " + frames(), "handled: " + handlers(), "after:   " + after.getFirst()));
         after.stream().skip(1).forEach(line -> details.add("         " + line));
-        bugs.add(new HandlingBug(oracle, isStrong, place, List.copyOf(details)));
+        bugs.add(new HandlingBug(oracle, isStrong && canFail(oracle), place, error.planned.error().noun(), List.copyOf(details)));
+    }
+
+    /** A finding fails the build only after a fault with which its oracle has proved right in nine of ten cases. */
+    private boolean canFail(HandlingOracle oracle) {
+        return error.call.errors().contains(error.planned.error());
     }
 
     /** Returns all bugs, the worst first. */
@@ -76,14 +82,24 @@ final class Verdicts {
         // The end of a listener or a thread leaves everything behind that it had open.
         boolean hasEnded = sorted.stream().limit(1).anyMatch(
                 worst -> worst.oracle() == HandlingOracle.LISTENER || worst.oracle() == HandlingOracle.THREAD);
-        return sorted.stream().filter(bug -> (identities.isEmpty() || (bug.isStrong() && !hasEnded))
+        return sorted.stream().filter(bug -> (identities.isEmpty() || (isIndependent(bug) && !hasEnded))
                 && identities.add(bug.identity())).toList();
     }
 
+    private static boolean isIndependent(HandlingBug bug) {
+        return bug.isStrong() || bug.oracle() == HandlingOracle.LEAK || bug.oracle() == HandlingOracle.LEFTOVER;
+    }
+
     private String fault() {
-        return String.format(Locale.ROOT, "%s %s %s %s, at %.9fs", error.call.word(),
-                error.call.isOfDisk() ? "[" + error.subject.replaceAll("[^> ][^>]*/(?=.)|/", "") + "]" : error.subject,
-                error.planned.isOnce() ? "fails once with" : "and its retries fail with", error.planned.error().text(),
+        CallError fault = error.planned.error();
+        String subject = switch (error.call) {
+            case CALLBACK -> error.subject.replaceFirst(".*\\.(?=.*\\.)", "");
+            case SystemCall call when call.isOfDisk() -> "[" + error.subject.replaceAll("[^> ][^>]*/(?=.)|/", "") + "]";
+            default -> error.subject;
+        };
+        String effect = !fault.noun().equals(CallError.IO_ERROR) ? ": " + fault.message()
+                : (error.planned.isOnce() ? " fails once with " : " and its retries fail with ") + fault.text();
+        return String.format(Locale.ROOT, "%s%s, at %.9fs", (error.call.word() + " " + subject).strip(), effect,
                 error.nanos / 1e9);
     }
 
@@ -113,6 +129,8 @@ final class Verdicts {
             end = "; the exception ends the thread or task";
         } else if (error.hasReachedCaller()) {
             end = "; the caller gets the exception";
+        } else if (error.hasReachedCallback) {
+            end = "; a callback gets the exception";
         } else if (error.hasReachedFramework) {
             end = "; the framework gets the exception";
         } else {
@@ -120,6 +138,8 @@ final class Verdicts {
         }
         if (passed.isEmpty() && (error.isUncaught || error.hasReachedTest || error.hasReachedFramework)) {
             return "by no catch or finally of the main code" + end;
+        } else if (passed.isEmpty() && !error.planned.error().isThrown()) {
+            return "no exception reaches a handler of the main code" + end;
         } else if (passed.isEmpty()) {
             boolean isShort = error.call == SystemCall.APPEND && error.stack.jdkCall().contains("Channel");
             return (isShort ? "the full disk accepts only a part of the write, and the call returns that count"

@@ -1,5 +1,6 @@
 package dev.detsim.core.world.injection;
 
+import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.OwnClasses;
 import dev.detsim.core.driver.Calls.Caller;
 import dev.detsim.core.plan.MainNames;
@@ -83,9 +84,12 @@ public final class FrameRoles {
      * @param main   what counts as main code besides the project's own
      */
     public Role of(String name, Function<String, @Nullable Class<?>> loader, MainNames main) {
-        boolean isProgram = identifiesStack(name) && !RELAYS.matcher(name).matches();
-        Class<?> type = isProgram ? loader.apply(name) : null;
-        if (type != null && hasOutput(type)) {
+        boolean mayBeProgram = ProgramFrames.isOfProgram(name) && !RELAYS.matcher(name).matches();
+        Class<?> type = mayBeProgram && (identifiesStack(name) || name.contains("$$")) ? loader.apply(name) : null;
+        // Kotlin and Scala give such names to the user's code too. Only a generated class lacks a class file.
+        boolean isProgram = mayBeProgram && (identifiesStack(name) || (type != null && !name.contains("CGLIB")
+                && ClassFileReader.locate(type.getClassLoader(), name.replace('.', '/')) != null));
+        if (isProgram && type != null && hasOutput(type)) {
             if (main.names().contains(name.replaceFirst("\\$.*", ""))) {
                 return Role.MAIN; // A package can have tests too, but a class is named on purpose.
             } else if (OwnClasses.contain(type.getProtectionDomain()) || main.include(name, outputOf(type))) {

@@ -18,15 +18,18 @@ import dev.detsim.runner.search.exhaustive.FaultSearch;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.Subject;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A test or a class that drives the main code. It runs without an error when it is first needed. It is thread-safe. */
 final class Driver {
-    /** The virtual time that a case gets besides twice that of its test, so that ordinary timeouts and retries can end. */
+    /** The virtual time that a case gets besides twice that of its test, so that ordinary timeouts and retries can end. One in the background gets it twice. */
     private static final Duration EXTRA_TIME = Duration.ofSeconds(150);
     /** The further time of a case with side effects, for which the service gets time to catch up. */
     private static final Duration TIME_TO_CATCH_UP = Duration.ofSeconds(200);
@@ -38,6 +41,7 @@ final class Driver {
     private final Function<Subject, Trial> trials;
     /** No run without an error is cut off before this time, because the first runs of a JVM also load the frameworks. */
     private final Deadline warmUp;
+    private final Map<MainCallError, List<String>> controls = new HashMap<>();
     private @Nullable Base base;
     /** The calls of a class in its first seed. */
     Optional<Listing> surveyed = Optional.empty();
@@ -94,14 +98,30 @@ final class Driver {
         return base().listing.passes() && !base().escapes;
     }
 
-    /** Returns the plan of a case, given the text of its expected effects. */
-    RunPlan plan(MainCallError error, String effects) {
+    /** Returns the plan of a case, given the text of its expected effects. A call in the background first gets its control run. */
+    RunPlan plan(MainCallError error, String effects, boolean isInBackground) {
+        var usual = new ArrayList<>(base().listing.calls().usual());
+        if (isInBackground) {
+            usual.addAll(backgroundWorkAt(error.control()));
+        }
+        return plan(error, effects, usual, isInBackground);
+    }
+
+    private RunPlan plan(MainCallError error, String effects, List<String> usual, boolean isInBackground) {
         Base own = base();
         RunPlan plan = own.options.plan();
         plan = plan.with(plan.settings().with(Option.ERROR, error.toString()).with(Option.EFFECTS, effects)
-                .with(Option.USUAL, String.join(",", own.listing.calls().usual())));
-        var limit = Collections.min(List.of(plan.timeLimit(), Duration.ofNanos(2 * own.nanos))).plus(EXTRA_TIME);
+                .with(Option.USUAL, String.join(",", usual)));
+        var limit = Collections.min(List.of(plan.timeLimit(), Duration.ofNanos(2 * own.nanos)))
+                .plus(EXTRA_TIME.multipliedBy(isInBackground ? 2 : 1));
         return plan.limited(hasEffects(plan) ? limit.plus(TIME_TO_CATCH_UP) : limit);
+    }
+
+    /** Returns the keys of the work that goes on after a call if that call succeeds, and the test is paused there. */
+    private synchronized List<String> backgroundWorkAt(MainCallError control) {
+        return controls.computeIfAbsent(control,
+                _ -> run(plan(control, ExpectedEffects.NONE.toString(), base().listing.calls().usual(), true))
+                        .recording().evidence().handling().usual());
     }
 
     private static boolean hasEffects(RunPlan plan) {

@@ -15,6 +15,10 @@ final class HandlingAgenda {
     private static final Comparator<Case> ORDER =
             Comparator.comparingInt(Case::depth).thenComparingLong(each -> each.stack.cost());
 
+    /** In each round, the calls on files and sockets come first, because their errors show the most bugs. */
+    private static final Comparator<Place> TURNS = Comparator.comparingInt((Place place) -> place.taken)
+            .thenComparing(place -> place.cases.getFirst().stack.site.call().errors().isEmpty());
+
     private final Map<String, Place> places = new LinkedHashMap<>();
 
     /**
@@ -22,8 +26,7 @@ final class HandlingAgenda {
      *
      * @param test   the rank of its test
      * @param call   the index of its call in the stack's sample
-     * @param error  the index of its error
-
+     * @param error  the index of its fault
      */
     record Case(CallStack stack, int test, int call, int error, boolean isOnce) {
         /** Returns how many simpler cases of its stack come before it. The first lasting error follows its single one at once. */
@@ -52,7 +55,7 @@ final class HandlingAgenda {
         if (!ran.isOnce || ran.call > 0) {
             return;
         }
-        if (ran.test == 0 && injection.isRepeated()) {
+        if (ran.test == 0 && injection.isRepeated() && ran.error < ran.stack.site.call().errors().size()) {
             add(ran.stack, 0, 0, ran.error, false);
         }
         if (ran.error > 0) {
@@ -60,7 +63,7 @@ final class HandlingAgenda {
         }
         IntStream.range(1, calls).forEach(call -> add(ran.stack, ran.test, call, 0, true));
         if (ran.test == 0) {
-            IntStream.range(1, ran.stack.site.call().errors().size())
+            IntStream.range(1, ran.stack.site.call().faults().size())
                     .forEach(error -> add(ran.stack, 0, 0, error, true));
         }
         if (ran.stack.site.call().isOfDisk() && ran.stack.mayHave(ran.test + 1)
@@ -72,7 +75,7 @@ final class HandlingAgenda {
     /** Removes and returns the next case. */
     Optional<Case> next() {
         return places.values().stream().filter(place -> !place.cases.isEmpty())
-                .min(Comparator.comparingInt(place -> place.taken)).map(place -> {
+                .min(TURNS).map(place -> {
                     place.taken++;
                     Case first = Collections.min(place.cases, ORDER);
                     place.cases.remove(first);

@@ -78,7 +78,7 @@ public record HandlingReplay(Function<Runs, Share> search, Planner planner) impl
             }
             if (fails && !outcome.hasFailed() && outcome.known().isEmpty()) {
                 runs.record().fail(Failure.notReplayed("a case of " + finding.test.spoken(),
-                        bug.details().oracle().headline() + " at " + Location.brief(bug.details().place())));
+                        bug.details().headline() + " at " + Location.brief(bug.details().place())));
             }
         }
     }

@@ -282,8 +282,8 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
         return chosen.stack().driver(chosen.test()).map(driver -> {
             var site = driver.site(chosen.stack().site.id()).orElseThrow();
             RunPlan plan = driver.plan(new MainCallError(site.call().word(), site.numbers().get(chosen.call()),
-                    Location.method(site.place()), site.call().errors().get(chosen.error()), chosen.isOnce()),
-                    site.effects().get(chosen.call()));
+                    Location.method(site.place()), site.call().faults().get(chosen.error()), chosen.isOnce()),
+                    site.effects().get(chosen.call()), site.isInBackground());
             return new Ran(driver, site.numbers().size(), plan, driver.run(plan));
         });
     }

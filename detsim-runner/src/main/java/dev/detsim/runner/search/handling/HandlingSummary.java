@@ -95,7 +95,7 @@ public final class HandlingSummary {
         if (!results.seen().isEmpty()) {
             lines.add(headline(findings));
             findings.forEach(found -> lines.add("  %-7s  %s: %s".formatted(levelOf(found),
-                    Location.brief(found.bug().details().place()), found.bug().details().oracle().headline())));
+                    Location.brief(found.bug().details().place()), found.bug().details().headline())));
         }
         var file = results.seen().isEmpty() && lists.isEmpty() ? Optional.<Path>empty() : save(findings, command);
         // A whole suite has long lists, whose headings say enough.
@@ -169,7 +169,7 @@ public final class HandlingSummary {
     private Optional<Path> save(List<HandlingResults.Found> findings, Function<HandlingResults.Found, String> command) {
         var text = new StringBuilder(headline(findings) + "\n\n");
         findings.forEach(found -> text.append("%s: %s\n  %s\nreproduce: %s\n\n".formatted(levelOf(found),
-                found.bug().details().oracle().headline(), String.join("\n  ", found.bug().details().details()),
+                found.bug().details().headline(), String.join("\n  ", found.bug().details().details()),
                 command.apply(found))));
         lists.forEach((heading, items) -> text.append(heading).append(":\n")
                 .append(items.stream().map(item -> "  " + item + "\n").collect(Collectors.joining())));

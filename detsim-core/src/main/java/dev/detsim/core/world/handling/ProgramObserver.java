@@ -1,0 +1,105 @@
+package dev.detsim.core.world.handling;
+
+import dev.detsim.core.driver.Calls.Peer;
+import dev.detsim.core.trace.CallError;
+import dev.detsim.core.trace.SystemCall;
+import dev.detsim.core.vm.SimThread;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Offers the main code's waits, callbacks and JDBC calls to a listing, and injects the fault that it returns. */
+sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
+    /** Number of the calls of one method of a test that can get a fault. Each costs a stack trace, and most are no callback. */
+    private static final int MOST_CALLBACKS = 32;
+    /** The longest timeout that a case waits for. */
+    private static final long LONGEST_TIMEOUT = TimeUnit.SECONDS.toNanos(120);
+
+    private final CallListing listing;
+    /** The calls of each method in the running test, or the maximum if it is no method of the tests. */
+    private final Map<String, Integer> callbacks = new HashMap<>(); // never iterated
+
+    ProgramObserver(CallListing listing) {
+        this.listing = listing;
+    }
+
+    /** Notes that a test starts. Call it in real mode. */
+    final void testStarts() {
+        callbacks.clear();
+    }
+
+    /** Makes the running thread's wait time out. It is called in real mode. */
+    void expire(SimThread waiting, long nanos) {
+    }
+
+    @Override
+    public void blocks(long timeoutNanos) {
+        if (offer(SystemCall.WAIT, "", thread -> waitOf(thread).filter(stack -> !stack.callers().isEmpty()))) {
+            DetsimThreadHooks.currentThread().interrupt();
+        }
+        if (timeoutNanos > 0 && timeoutNanos <= LONGEST_TIMEOUT
+                && offer(SystemCall.TIMED_WAIT, "", thread -> waitOf(thread).filter(stack -> !stack.isSleeping()))) {
+            listing.note(thread -> expire(thread, timeoutNanos));
+        }
+    }
+
+    /** Returns the stack of a thread that waits in a method which an interrupt ends. */
+    final Optional<OwnStack> waitOf(SimThread thread) {
+        return thread.awaitsDevice ? Optional.empty() : Optional.of(listing.code.here()).filter(OwnStack::isInterruptible);
+    }
+
+    /** A callback throws when it has done its work, so that the test fails only if the main code then leaves out other work. */
+    @Override
+    public void returns(String method) {
+        if (offer(SystemCall.CALLBACK, method, _ -> isDue(method) ? listing.code.belowCallback() : Optional.empty())) {
+            throw new RuntimeException(CallError.EXCEPTION.message());
+        }
+    }
+
+    private boolean isDue(String method) {
+        return callbacks.compute(method, (_, count) -> count != null ? Math.min(count, MOST_CALLBACKS) + 1
+                : listing.code.isTest(method.substring(0, method.lastIndexOf('.'))) ? 1
+                        : MOST_CALLBACKS + 1) <= MOST_CALLBACKS;
+    }
+
+    @Override
+    public void callsJdbc(@Nullable Object receiver, String method) throws SQLException {
+        if (listing.errorOf(new IoCall(SystemCall.JDBC, method, Peer.NONE)).isPresent()) {
+            throw JdbcConnections.fail(receiver, method);
+        }
+    }
+
+    private boolean offer(SystemCall call, String subject, Function<SimThread, Optional<OwnStack>> stack) {
+        return listing.errorOf(new IoCall(call, subject, Peer.NONE),
+                thread -> stack.apply(thread).map(own -> new Delegations.Origin(thread, own, Optional.empty())))
+                .isPresent();
+    }
+
+    @Override
+    public void calls(@Nullable Object receiver, String site) {
+    }
+
+    @Override
+    public void gets(Object result, String site) {
+    }
+
+    @Override
+    public void isTold(Throwable thrown) {
+    }
+
+    @Override
+    public void connected(Object connection) {
+    }
+
+    @Override
+    public void acquired(Object synchronizer, String what) {
+    }
+
+    @Override
+    public void releases(Object synchronizer) {
+    }
+}

@@ -1,0 +1,116 @@
+package dev.detsim.core.world.handling;
+
+import dev.detsim.core.driver.Calls;
+import dev.detsim.core.trace.SystemCall;
+import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.world.handling.Resource.Kind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The files, sockets, JDBC connections, threads and temporary files that the main code has at the moment. Use it in real mode. */
+final class Resources {
+    /** Maximum number of the resources of one kind that a plan can say its test leaves. */
+    private static final int MOST_COUNTED = 32;
+
+    final JdbcConnections connections = new JdbcConnections();
+
+    private final TestCalls tests;
+    private final Map<Object, Resource> open = new LinkedHashMap<>();
+    /** The keys of all threads and temporary files so far. */
+    private final Set<String> created = new TreeSet<>();
+
+    Resources(TestCalls tests) {
+        this.tests = tests;
+    }
+
+    /** Notes that a thread opens a file, a directory or a socket. Native code keeps its descriptors where no field shows them. */
+    void opened(Object handle, String what, SimThread thread, OwnStack stack) {
+        if (stack.isOfMain() && !stack.jdkCall().isEmpty()) {
+            add(what.equals(Calls.SOCKET) ? Kind.SOCKET : what.equals(Calls.DIRECTORY) ? Kind.DIRECTORY : Kind.FILE,
+                    what, handle, thread, stack);
+        }
+    }
+
+    /** Notes how the program refers to a socket. */
+    void names(Object descriptor, Object handle) {
+        Resource resource = open.get(handle);
+        if (resource != null) {
+            resource.name = descriptor;
+        }
+    }
+
+    void closed(Object handle) {
+        open.remove(handle);
+    }
+
+    /** Notes that a thread obtains a JDBC connection. */
+    void connected(Object connection, SimThread thread, OwnStack stack) {
+        if (stack.isOfMain() && !JdbcConnections.isInDataSource()) {
+            add(Kind.CONNECTION, "JDBC connection", connections.add(connection), thread, stack);
+        }
+    }
+
+    /** Notes that a thread creates another one. */
+    void started(SimThread started, SimThread thread, OwnStack stack) {
+        if (stack.isOfMain()) {
+            if (Integer.bitCount(open.size()) == 1) {
+                open.keySet().removeIf(handle -> handle instanceof SimThread earlier && !earlier.linked);
+            }
+            add(Kind.THREAD, "thread", started, thread, stack);
+        }
+    }
+
+    /** Notes a call of the main code that may create or remove a temporary file. An attempt to remove one is enough. */
+    void changes(IoCall io, SimThread thread, OwnStack stack) {
+        if (io.call() == SystemCall.CREATE && stack.jdkCall().endsWith(".createTempFile")) {
+            add(Kind.TEMPORARY_FILE, "temporary file", io.subject(), thread, stack);
+        } else if (io.call() == SystemCall.UNLINK || io.call() == SystemCall.RENAME) {
+            open.remove(io.subject().replaceFirst(" -> .*", ""));
+        }
+    }
+
+    private void add(Kind kind, String what, Object handle, SimThread thread, OwnStack stack) {
+        var resource = new Resource(kind, what, handle, thread, stack, tests.sequence());
+        open.put(handle, resource);
+        if (kind.isOftenKept()) {
+            created.add(resource.key());
+        }
+    }
+
+    List<Resource> list() {
+        return open.values().stream().filter(Resource::isOpen).toList();
+    }
+
+    /** Returns the keys that describe the end of a run without a fault, in which some resources are left. */
+    Stream<String> keys(List<Resource> left) {
+        var counts = Stream.of(Kind.values()).flatMap(kind -> IntStream.rangeClosed(1, count(kind, left))
+                .mapToObj(number -> keyOfCount(kind, number)));
+        return Stream.of(left.stream().map(Resource::key), counts, created.stream().map("creates "::concat))
+                .flatMap(keys -> keys);
+    }
+
+    private static int count(Kind kind, List<Resource> left) {
+        return (int) left.stream().filter(resource -> resource.kind == kind).limit(MOST_COUNTED).count();
+    }
+
+    private static String keyOfCount(Kind kind, int number) {
+        return "leaves " + number + " " + kind;
+    }
+
+    /** Returns whether the run without a fault leaves any resource of a kind. */
+    static boolean isEverLeft(Kind kind, Predicate<String> isUsual) {
+        return isUsual.test(keyOfCount(kind, 1));
+    }
+
+    /** Returns whether a resource is one too many, given all that are left, and what the run without a fault shows. */
+    static boolean isSurplus(Resource resource, List<Resource> left, Predicate<String> isUsual) {
+        return resource.kind.isOftenKept() ? isUsual.test("creates " + resource.key()) && !isUsual.test(resource.key())
+                : !isUsual.test(keyOfCount(resource.kind, count(resource.kind, left)));
+    }
+}

@@ -1,0 +1,138 @@
+package dev.detsim.core.world.handling;
+
+import dev.detsim.core.trace.ProgramFrames;
+import dev.detsim.core.vm.SimThread;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls that the tests make, and the objects that they get. The <em>closing call</em> of an object is the last call on it in the run without
+ * a fault, if that is made only once and is no query. {@code AutoCloseable.close} always is one. Use this class in real mode.
+ */
+@SuppressWarnings("ReferenceEquality") // The program's equals and hashCode methods must not run.
+final class TestCalls {
+    /** Number of the latest receivers, and of the latest results, that are kept for each call site. */
+    private static final int KEPT = 32;
+
+    private final MainCode code;
+    private final Map<String, Site> sites = new LinkedHashMap<>();
+    private long sequence;
+
+    private static final class Site {
+        /** Its class and line. */
+        final String line;
+        final String callee;
+        final boolean isOfTest;
+        final Deque<Use> uses = new ArrayDeque<>();
+        final Deque<Object> results = new ArrayDeque<>();
+        long sequence;
+        @Nullable
+        SimThread thread;
+
+        Site(String text, MainCode code) {
+            line = text.substring(0, text.indexOf(' ', text.lastIndexOf(':')));
+            callee = text.substring(line.length() + 1);
+            isOfTest = code.isTest(line.substring(0, line.lastIndexOf(':')));
+        }
+    }
+
+    /** The latest call of one site on one object, and whether there were earlier ones. */
+    private record Use(Object receiver, String callee, long sequence, boolean isRepeated) {
+        String key() {
+            return "closes " + receiver.getClass().getName().replaceFirst("\\$(\\$|Mockito|Proxy).*", "") + "." + callee;
+        }
+    }
+
+    TestCalls(MainCode code) {
+        this.code = code;
+    }
+
+    /** Notes a call, and returns whether a test makes it. A build can compile main code and tests into one directory. */
+    boolean add(SimThread thread, @Nullable Object receiver, String text) {
+        Site site = sites.computeIfAbsent(text, _ -> new Site(text, code));
+        if (site.isOfTest) {
+            site.sequence = ++sequence;
+            site.thread = thread;
+            if (receiver != null && !site.callee.endsWith("?")) {
+                boolean isRepeated = site.uses.removeIf(use -> use.receiver == receiver);
+                keep(site.uses, new Use(receiver, site.callee, sequence, isRepeated));
+            }
+        }
+        return site.isOfTest;
+    }
+
+    /** Notes the result of a call. */
+    void got(Object result, String text) {
+        Site site = sites.get(text);
+        if (site != null && site.isOfTest && site.results.peekLast() != result) {
+            keep(site.results, result);
+        }
+    }
+
+    private static <T> void keep(Deque<T> latest, T next) {
+        if (latest.size() == KEPT) {
+            latest.removeFirst();
+        }
+        latest.addLast(next);
+    }
+
+    /** Returns the number of calls so far. */
+    long sequence() {
+        return sequence;
+    }
+
+    /** Returns the number of the call of a test that a thread is in; 0 in the background, and empty if that call was not observed. */
+    Optional<Long> callOf(SimThread thread, OwnStack stack) {
+        if (stack.callers().isEmpty()) {
+            return Optional.of(0L);
+        }
+        String line = stack.callers().getFirst().getClassName() + ":" + stack.callers().getFirst().getLineNumber();
+        return sites.values().stream().filter(site -> site.thread == thread && site.line.equals(line))
+                .map(site -> site.sequence).max(Comparator.naturalOrder());
+    }
+
+    private Stream<Use> uses() {
+        return sites.values().stream().flatMap(site -> site.uses.stream());
+    }
+
+    /** Returns the objects that the tests have got or used. */
+    List<Object> held() {
+        return Stream.concat(uses().map(Use::receiver), sites.values().stream().flatMap(site -> site.results.stream()))
+                .toList();
+    }
+
+    /** Returns the keys of the closing calls, in a run without a fault. */
+    Stream<String> closingKeys() {
+        var byClass = new LinkedHashMap<String, List<Use>>();
+        uses().forEach(use -> byClass.computeIfAbsent(use.receiver.getClass().getName(), _ -> new ArrayList<>()).add(use));
+        return byClass.values().stream()
+                .flatMap(ofClass -> ofClass.stream().filter(use -> mayClose(use) && isClosing(use, ofClass)))
+                .map(Use::key);
+    }
+
+    /** The JDK's classes other than executors have nothing to close but through {@code close}. */
+    private static boolean mayClose(Use use) {
+        return use.receiver instanceof Executor || ProgramFrames.isOfProgram(use.receiver.getClass().getName());
+    }
+
+    private static boolean isClosing(Use last, List<Use> all) {
+        return !last.isRepeated && all.stream().noneMatch(other -> other != last && other.receiver == last.receiver
+                && (other.sequence > last.sequence || other.callee.equals(last.callee)));
+    }
+
+    /** Returns the objects that have had their closing call. The call that has failed counts only if it is {@code close}. */
+    List<Object> closed(Predicate<String> isUsual, long failedCall) {
+        return uses().filter(use -> (use.receiver instanceof AutoCloseable && use.callee.equals("close"))
+                || (use.sequence != failedCall && mayClose(use) && isUsual.test(use.key()))).map(Use::receiver).toList();
+    }
+}
