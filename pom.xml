@@ -78,6 +78,7 @@
     <asm.version>9.11.1</asm.version>
     <gson.version>2.15.0</gson.version>
     <bytebuddy.version>1.18.18</bytebuddy.version>
+    <h2.version>2.5.252</h2.version>
     <junit.version>6.1.3</junit.version>
     <opentest4j.version>1.3.0</opentest4j.version>
     <slf4j.version>2.0.20</slf4j.version>

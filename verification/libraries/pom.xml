@@ -27,7 +27,6 @@
     <derby.version>10.17.1.0</derby.version>
     <easymock.version>5.5.0</easymock.version>
     <guava.version>33.8.0-jre</guava.version>
-    <h2.version>2.5.252</h2.version>
     <jackson.version>2.23.0</jackson.version>
     <kafka.version>4.4.0</kafka.version>
     <kotlin.version>2.4.21</kotlin.version>

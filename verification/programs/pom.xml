@@ -26,7 +26,6 @@
     <dropwizard-metrics.version>4.2.39</dropwizard-metrics.version>
     <greenmail.version>2.1.13</greenmail.version>
     <grpc.version>1.85.1</grpc.version>
-    <h2.version>2.5.252</h2.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <hikaricp.version>7.0.2</hikaricp.version>
     <hsqldb.version>2.7.4</hsqldb.version>

@@ -37,6 +37,7 @@
     <dependency><groupId>org.jacoco</groupId><artifactId>org.jacoco.core</artifactId><scope>test</scope></dependency>
     <!-- HookCoverageTest runs tests of world-tests that use it. -->
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId><version>5.18.1</version><scope>test</scope></dependency>
+    <dependency><groupId>com.h2database</groupId><artifactId>h2</artifactId><version>${h2.version}</version><scope>test</scope></dependency>
     <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
     <!-- For SharedWorldTest. -->
     <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>7.1.1</version><scope>test</scope></dependency>

@@ -30,7 +30,6 @@
     <eventbus.version>3.3.1</eventbus.version>
     <expiringmap.version>0.5.11</expiringmap.version>
     <failsafe.version>3.3.2</failsafe.version>
-    <h2.version>2.5.252</h2.version>
     <httpcore.version>4.4.16</httpcore.version>
     <hutool.version>5.8.41</hutool.version>
     <jimfs.version>1.3.0</jimfs.version>

@@ -74,7 +74,7 @@ class StaticsTransformerTest {
                 (n, bytes, fallbacks) -> null, gap -> {});
         String name = Flag.class.getName().replace('.', '/');
         try (var in = Flag.class.getResourceAsStream("/" + name + ".class")) {
-            transformer.rewrite(new StaticsTransformer.Origin(Flag.class.getClassLoader(), false, isUnderTest, ""),
+            transformer.rewrite(new StaticsTransformer.Origin(Flag.class.getClassLoader(), Part.LIBRARY, isUnderTest, ""),
                     name,
                     false, in.readAllBytes());
         }

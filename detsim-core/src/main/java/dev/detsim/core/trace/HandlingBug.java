@@ -9,9 +9,11 @@ import java.util.List;
  * @param isStrong whether the evidence is good enough to fail a build
  * @param place    the line of the main code that most likely needs the fix
  * @param cause    the {@linkplain CallError#noun kind} of the injected fault
+ * @param isDeliberate whether a handler has chosen a wrong result over an exception. A class that does so has one design, and so one finding
  * @param details  the lines about the failed call, its handler and the state afterwards
  */
-public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceElement place, String cause, List<String> details) {
+public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceElement place, String cause,
+        boolean isDeliberate, List<String> details) {
     /** Orders bugs by their severity, the worst first. */
     public static final Comparator<HandlingBug> WORST_FIRST =
             Comparator.comparing((HandlingBug bug) -> !bug.isStrong).thenComparing(HandlingBug::oracle)
@@ -26,7 +28,7 @@ public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceEle
     public String identity() {
         // Whether the caller learns of a missing effect depends on the call that fails.
         HandlingOracle group = oracle == HandlingOracle.ACKNOWLEDGED ? HandlingOracle.PARTIAL : oracle;
-        return method() + (oracle.isOfMethod() ? " " + group.word() : ":" + place.getLineNumber());
+        return isDeliberate ? place.getClassName().replaceFirst("\\$.*", "") + " " + group.word() : method() + (oracle.isOfMethod() ? " " + group.word() : ":" + place.getLineNumber());
     }
 
     /** Returns the headline of its oracle, for its kind of fault. */

@@ -14,6 +14,7 @@ import dev.detsim.core.symptom.LikelyBug;
 import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.core.symptom.Symptoms;
+import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.Recording;
@@ -55,7 +56,7 @@ class FindingsTest {
         }
 
         Bug.Handling bug() {
-            return FailureIdentity.of(TEST).of(new HandlingBug(oracle, isFailure, PLACE, List.of()));
+            return FailureIdentity.of(TEST).of(new HandlingBug(oracle, isFailure, PLACE, CallError.IO_ERROR, false, List.of()));
         }
     }
 

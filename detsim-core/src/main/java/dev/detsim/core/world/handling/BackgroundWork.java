@@ -9,7 +9,6 @@ import dev.detsim.core.vm.Threads;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -97,12 +96,21 @@ final class BackgroundWork {
                 && (!resident.awaitsDevice || stack.jdkCall().contains("Selector"));
     }
 
+    /** Returns whether it is a listener's. A paused test would be a client that never ends its connection. */
+    boolean isOfListener() {
+        return accept.isPresent();
+    }
+
+    /** Returns whether its listener is open, and has had a connection. */
+    boolean hasServed() {
+        return accept.filter(last -> last.hasServed() && !last.listener().isClosed()).isPresent();
+    }
+
     /** Returns the keys of the work that goes on at the end of a control run's pause. */
-    List<String> keys(Predicate<String> isUsual) {
+    List<String> keys() {
         if (accept.isPresent()) {
-            boolean serves = !accept.get().listener().isClosed() && (entry.isEmpty() ? accept.get().hasServed()
-                    : residents().anyMatch(resident -> waitsForWork(resident) || isUsual.test(accept.get().key())));
-            return serves ? List.of(WAITS) : List.of();
+            return hasServed() && (entry.isEmpty() || accept.get().acceptsAgain()
+                    || residents().anyMatch(this::waitsForWork)) ? List.of(WAITS) : List.of();
         }
         return residents().anyMatch(this::waitsForWork) ? List.of(WAITS) : recurs() ? List.of(RECURS) : List.of();
     }

@@ -34,7 +34,7 @@ final class CaseObserver extends ProgramObserver {
     @Override
     public void returns(String method) {
         if (followsMainCode) {
-            run.note(_ -> judge.work().ifPresent(work -> work.ran(method)));
+            run.note(_ -> judge.watch.work().ifPresent(work -> work.ran(method)));
         }
         super.returns(method);
     }
@@ -43,6 +43,7 @@ final class CaseObserver extends ProgramObserver {
     public void calls(@Nullable Object receiver, String site) {
         if (run.observe(thread -> Optional.of(judge.tests.add(thread, receiver, site))).orElse(false)) {
             mayBeBackInTest();
+            judge.watch.testGoesOn();
         }
     }
 

@@ -55,7 +55,8 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
         comparison = new EffectComparison(
                 settings.get(PlanSettings.Option.EFFECTS).flatMap(ExpectedEffects::parse).orElse(ExpectedEffects.NONE),
                 code, clock, timing, operations);
-        judge = new HandlingJudge(settings, code, threads, comparison);
+        judge = new HandlingJudge(settings, code, threads, comparison,
+                new WorkWatch(code, threads, clock, timing, tests, isOn -> observer.followsMainCode = isOn));
         program = new CaseObserver(this, judge, timing);
         observer = program;
     }
@@ -98,7 +99,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
         } else if (planned.get().call().equals(io.call().word())) {
             fault = error == null ? first(io, origin) : later(error, io, origin);
         }
-        judge.work().ifPresent(work -> work.ran(origin.stack()));
+        judge.watch.work().ifPresent(work -> work.ran(origin.stack()));
         if (fault.isEmpty() || io.call() != SystemCall.CREATE) {
             judge.leaks.resources.changes(io, origin.thread(), origin.stack());
         }
@@ -112,11 +113,11 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
             return Optional.empty();
         }
         var path = pathOf(io, origin);
-        if (isControl() || (judge.expectsWork() && isInBackground(io, origin))) {
-            watch(path);
-        }
-        if (isControl()) {
+        if (own.error() == CallError.NOTHING) {
+            judge.watch.startControl(path);
             return Optional.empty();
+        } else if (judge.expectsWork() && isInBackground(io, origin)) {
+            judge.watch.startCase(path, () -> !errors.isEmpty());
         }
         path.step = origin.step();
         error = path;
@@ -133,38 +134,6 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
             timing.pauseTest(path, () -> false);
         }
         return errors.take(io.call(), io.retryKey(), () -> true);
-    }
-
-    private boolean isControl() {
-        return planned.filter(own -> own.error() == CallError.NOTHING).isPresent();
-    }
-
-    /** Pauses the test until it is known whether the work that makes a call goes on. A control run ends then. */
-    private void watch(ErrorPath call) {
-        var work = new BackgroundWork(code, threads, clock, call, judge.listeners);
-        judge.watch(work);
-        program.followsMainCode = true;
-        timing.pauseTest(call, () -> {
-            if (!errors.isEmpty()) {
-                work.isDisturbed();
-            } else if (!isControl() && work.goesOn()) {
-                program.followsMainCode = false;
-                return false;
-            } else if (work.isOver(isControl())) {
-                endPause(work);
-                return false;
-            }
-            return true;
-        });
-    }
-
-    private void endPause(BackgroundWork work) {
-        if (isControl()) {
-            judge.controlEnds(work.keys(judge::isUsual));
-            tests.endRun(new AssertionError("the control run has ended"));
-        } else {
-            work.stopped();
-        }
     }
 
     private ErrorPath pathOf(IoCall io, Delegations.Origin origin) {
@@ -256,7 +225,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
 
     @Override
     public void accepts(Listener listener) {
-        note(thread -> judge.listeners.accepts(thread, listener, delegations.of(thread, false).stack()));
+        note(thread -> judge.watch.listeners.accepts(thread, listener, delegations.of(thread, false).stack()));
     }
 
     @Override
@@ -322,6 +291,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     public void methodEnds() {
         hasMethodEnded = true;
         program.mayBeBackInTest();
+        judge.watch.testGoesOn();
         comparison.methodEnds();
     }
 
@@ -365,7 +335,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     @Override
     public HandlingSurvey surveyed() {
         var sites = calls.sites(sample -> comparison.expectedAt(sample.step(), sample.nanos()));
-        return new HandlingSurvey(sites, calls.costs(), judge.usual(), calls.outputs(),
+        return new HandlingSurvey(sites, calls.costs(), planned.isEmpty() ? judge.usual() : judge.watch.keys(), calls.outputs(),
                 comparison.opaque(),
                 Optional.ofNullable(error).filter(_ -> isOver).map(path -> judge.injection(path, isRepeated)));
     }

@@ -61,7 +61,8 @@ final class ErrorPath {
     boolean isUncaught;
     /** Whether that task was submitted to an executor, which shows the exception only to a reader of its future. */
     boolean isInFuture;
-    /** Whether it has ended a thread that has its own handler for that. */
+    /** Whether it has ended a thread, and whether that thread has its own handler for that. */
+    boolean hasEndedThread;
     boolean hasOwnHandler;
 
     private final MainCode code;
@@ -228,6 +229,7 @@ final class ErrorPath {
         } else if (!isUncaught) {
             first = first == null ? CauseChain.root(thrown) : first;
             isUncaught = true;
+            hasEndedThread = isThread;
             isInFuture = !isThread && Stream.of(thrown.getStackTrace())
                     .anyMatch(frame -> frame.getClassName().equals(FutureTask.class.getName()));
             hasOwnHandler = isThread && !(thread.visible().getUncaughtExceptionHandler() instanceof ThreadGroup);
@@ -265,6 +267,6 @@ final class ErrorPath {
     /** Returns the line of the handler that has ended the error, or else that of its task, or of the call. */
     StackTraceElement place() {
         return absorber().map(handler -> handler.frame)
-                .orElseGet(() -> isInFuture ? stack.main().getLast() : stack.place());
+                .orElseGet(() -> isInFuture || (isUncaught && call == SystemCall.CALLBACK) ? stack.main().getLast() : stack.place());
     }
 }

@@ -34,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class HandlingJudge {
     final TestCalls tests;
     final LeakOracle leaks;
-    final Listeners listeners = new Listeners();
+    final WorkWatch watch;
     final CrashOracle crashes;
     final RetryOracle retries;
     final HangOracle hangs;
@@ -51,14 +51,15 @@ final class HandlingJudge {
     /** The ID of the test during which the error was injected. */
     private String test = "";
     private @Nullable Throwable firstFailure;
-    private Optional<BackgroundWork> work = Optional.empty();
     private boolean hasBodyEnded;
     private List<String> usual = List.of();
     private List<HandlingBug> bugs = List.of();
     /** The same with the bugs that may be consequences of others. */
     private List<HandlingBug> all = List.of();
 
-    HandlingJudge(PlanSettings settings, MainCode code, Threads threads, EffectComparison comparison) {
+    HandlingJudge(PlanSettings settings, MainCode code, Threads threads, EffectComparison comparison,
+            WorkWatch watch) {
+        this.watch = watch;
         this.comparison = comparison;
         this.code = code;
         this.threads = threads;
@@ -84,15 +85,6 @@ final class HandlingJudge {
                         .anyMatch(stop -> oracle.filter(own -> own.startsWith(stop.word() + " ")).isPresent());
     }
 
-    /** Returns the work that is watched. */
-    Optional<BackgroundWork> work() {
-        return work;
-    }
-
-    void watch(BackgroundWork watched) {
-        work = Optional.of(watched);
-    }
-
     /** Notes the error. */
     void injected(ErrorPath path, String runningTest) {
         comparison.injected(path, new Verdicts(path, expected));
@@ -108,7 +100,7 @@ final class HandlingJudge {
     /** Notes that a lasting error hits another call. */
     @SuppressWarnings("ReferenceEquality")
     void failsAgain(ErrorPath again) {
-        if (error != null && again.thread == error.thread && !error.hasReachedTest && !error.hasReachedFramework) {
+        if (error != null && again.thread == error.thread && !error.hasReachedFramework && !error.hasReachedTest) {
             latest = again;
         }
     }
@@ -162,23 +154,18 @@ final class HandlingJudge {
         return error != null && leaks.look(lastFailure(), hasPassed());
     }
 
-    /** Takes the keys of a control run, which are all that it shows. */
-    void controlEnds(List<String> keys) {
-        usual = keys.stream().map(Verdicts::hash).toList();
-    }
-
     /** Describes a run without a fault, given the keys of its frequent calls. */
     void endWithoutFault(Stream<String> frequent) {
-        usual = Stream.of(leaks.keys(), crashes.keys(), listeners.keys(), frequent, comparison.shapes())
+        usual = Stream.of(leaks.keys(), crashes.keys(), frequent, comparison.shapes())
                 .flatMap(keys -> keys).map(Verdicts::hash).distinct().sorted().toList();
     }
 
     /** Asks the oracles, given the run's failure. */
     void end(ErrorPath path, @Nullable Throwable failure) {
         var verdicts = new Verdicts(path, expected);
-        BooleanSupplier isKept = () -> new Reachability(threads).leadsTo(tests.held(), path::is);
+        BooleanSupplier isKept = () -> new Reachability(threads).leadsTo(tests.held(path), path::is);
         var outcome = new OutcomeOracle(code, path, isKept, verdicts);
-        work.filter(BackgroundWork::hasStopped).ifPresent(own -> new StopOracle(own, this::isUsual, path, verdicts)
+        watch.work().filter(BackgroundWork::hasStopped).ifPresent(own -> new StopOracle(own, this::isUsual, path, verdicts)
                 .judge(path.hasOwnHandler || path.hasReachedCallback || refusesCalls()));
         crashes.judge(path, verdicts);
         retries.judge(path, hasPassed(), verdicts);

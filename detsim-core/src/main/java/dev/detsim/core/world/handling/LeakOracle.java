@@ -48,7 +48,9 @@ final class LeakOracle {
     /** Returns the resources that may be leaks, before it is known which ones can be reached. Those of the failed call come first. */
     List<Resource> candidates(ErrorPath error, boolean hasPassed) {
         var left = left(Optional.of(error));
-        boolean mayHaveClosed = hasPassed || !tests.closed(isUsual, error.testCall.orElse(0L)).isEmpty();
+        // A lasting error can also hit the closing calls. Their own cases show what they then leave.
+        boolean mayHaveClosed = hasPassed
+                || (error.planned.isOnce() && !tests.closed(isUsual, error.testCall.orElse(0L)).isEmpty());
         var own = left.stream().filter(resource -> isOfFailedCall(resource, error)).limit(MOST)
                 .filter(resource -> Resources.isSurplus(resource, left, isUsual) || isLostWithItsCall(resource, error));
         var others = left.stream()
@@ -72,13 +74,14 @@ final class LeakOracle {
         var lost = new ArrayList<>(candidates(error, hasPassed));
         lost.removeIf(resource -> isInUse(resource, error));
         var closed = tests.closed(isUsual, error.testCall.orElse(0L));
+        var held = tests.held(error);
         var reachability = new Reachability(threads);
         // A test that leaves some resources in any case has not closed its objects.
         var kept = lost.stream().filter(resource -> resource.kind != Kind.LOCK
                 && !resource.kind.isOftenKept() && Resources.isEverLeft(resource.kind, isUsual)).toList();
-        lost.removeAll(reachability.byCallers(tests.held(), List.of(), kept));
+        lost.removeAll(reachability.byCallers(held, List.of(), kept));
         boolean hasClosedAll = hasPassed && !error.hasReachedTest;
-        lost.removeAll(reachability.byCallers(tests.held(), hasClosedAll ? tests.held() : closed,
+        lost.removeAll(reachability.byCallers(held, hasClosedAll ? held : closed,
                 lost.stream().filter(resource -> resource.kind != Kind.LOCK).toList()));
         var others = lost.stream().filter(resource -> !isOfFailedCall(resource, error) && !hasClosedAll).toList();
         var ofClosed = reachability.from(closed, others);
@@ -123,9 +126,12 @@ final class LeakOracle {
         }
     }
 
-    /** A resource that an earlier call has opened is usually closed by its own class. */
+    /** A resource that an earlier call has opened is usually closed by its own class: in the call that has thrown, or further in. */
     private static StackTraceElement closerOf(Resource resource, ErrorPath error) {
-        return error.stack.main().stream().filter(frame -> resource.stack.main().stream()
+        if (resource.kind.isOftenKept()) {
+            return resource.stack.place();
+        }
+        return (error.hasReachedCaller() ? error.stack.main().reversed() : error.stack.main()).stream().filter(frame -> resource.stack.main().stream()
                 .anyMatch(opener -> opener.getClassName().equals(frame.getClassName()))).findFirst()
                 .orElseGet(resource.stack::place);
     }

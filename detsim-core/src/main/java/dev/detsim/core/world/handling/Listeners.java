@@ -1,32 +1,28 @@
 package dev.detsim.core.world.handling;
 
 import dev.detsim.core.driver.Calls;
-import dev.detsim.core.trace.Location;
 import dev.detsim.core.vm.SimThread;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.stream.Stream;
 
 /** The calls of {@code accept} in a run. Use it in real mode. */
 final class Listeners {
     /** The latest call of the main code in each thread. */
     private final Map<Integer, Accept> byThread = new HashMap<>(); // never iterated
     private final Map<Integer, Port> ports = new HashMap<>(); // never iterated
-    private final Set<String> keys = new TreeSet<>();
 
     private static final class Port {
         int calls;
         boolean hasServed;
+        boolean acceptsAgain;
     }
 
     /** One call, and its number among those on its port. */
     record Accept(Calls.Listener listener, OwnStack stack, Port port, int number) {
-        /** Returns the key with which a run says that this method accepts again after it has had a connection. */
-        String key() {
-            return "accepts again " + Location.method(stack.place());
+        /** Returns whether its port has had a connection, and a further call after that. */
+        boolean acceptsAgain() {
+            return port.acceptsAgain;
         }
 
         boolean hasServed() {
@@ -44,10 +40,8 @@ final class Listeners {
         var accept = new Accept(listener, stack, port, ++port.calls);
         if (stack.isOfMain()) {
             byThread.put(thread.number, accept);
-            if (port.hasServed) {
-                keys.add(accept.key());
-            }
         }
+        port.acceptsAgain |= port.hasServed;
         port.hasServed |= listener.hasWaitingConnection();
     }
 
@@ -55,9 +49,5 @@ final class Listeners {
     Optional<Accept> of(SimThread thread) {
         return Optional.ofNullable(byThread.get(thread.number))
                 .filter(accept -> !accept.listener.isClosed() && !accept.isFollowed());
-    }
-
-    Stream<String> keys() {
-        return keys.stream();
     }
 }

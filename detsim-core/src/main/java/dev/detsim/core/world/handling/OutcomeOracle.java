@@ -34,7 +34,8 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
 
     private boolean isTold() {
         return error.hasReachedCaller() || error.hasReachedOtherThread || error.hasReachedCallback
-                || (error.isUncaught && !error.isInFuture && error.call != SystemCall.CALLBACK) || isKept.getAsBoolean();
+                || (error.isUncaught && !error.isInFuture && !(error.hasEndedThread && error.call == SystemCall.CALLBACK))
+                || isKept.getAsBoolean();
     }
 
     /** Judges the first failure of a test. A lost connection or a file that was not deleted is a fair reason for one. */
@@ -47,7 +48,7 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
     }
 
     private boolean isUnexplained(Throwable failure, OwnStack stack) {
-        boolean mustBeTold = error.call == SystemCall.CALLBACK || error.call == SystemCall.JDBC
+        boolean mustBeTold = (error.call == SystemCall.CALLBACK && error.absorber().isEmpty()) || error.call == SystemCall.JDBC
                 || (error.call.isOfDisk() && error.call != SystemCall.UNLINK);
         if (!mustBeTold || !error.planned.isOnce() || UNNOTICEABLE.contains(error.planned.error())
                 || error.hasReachedCaller() || error.isIn(failure)

@@ -34,7 +34,7 @@ final class TestCalls {
         final String callee;
         final boolean isOfTest;
         final Deque<Use> uses = new ArrayDeque<>();
-        final Deque<Object> results = new ArrayDeque<>();
+        final Deque<Result> results = new ArrayDeque<>();
         long sequence;
         @Nullable
         SimThread thread;
@@ -48,9 +48,16 @@ final class TestCalls {
 
     /** The latest call of one site on one object, and whether there were earlier ones. */
     private record Use(Object receiver, String callee, long sequence, boolean isRepeated) {
+        boolean isClose() {
+            return receiver instanceof AutoCloseable && callee.equals("close");
+        }
+
         String key() {
             return "closes " + receiver.getClass().getName().replaceFirst("\\$(\\$|Mockito|Proxy).*", "") + "." + callee;
         }
+    }
+
+    private record Result(Object object, long sequence) {
     }
 
     TestCalls(MainCode code) {
@@ -74,8 +81,8 @@ final class TestCalls {
     /** Notes the result of a call. */
     void got(Object result, String text) {
         Site site = sites.get(text);
-        if (site != null && site.isOfTest && site.results.peekLast() != result) {
-            keep(site.results, result);
+        if (site != null && site.isOfTest && (site.results.isEmpty() || site.results.getLast().object != result)) {
+            keep(site.results, new Result(result, site.sequence));
         }
     }
 
@@ -105,9 +112,11 @@ final class TestCalls {
         return sites.values().stream().flatMap(site -> site.uses.stream());
     }
 
-    /** Returns the objects that the tests have got or used. */
-    List<Object> held() {
-        return Stream.concat(uses().map(Use::receiver), sites.values().stream().flatMap(site -> site.results.stream()))
+    /** Returns the objects that the tests have got or used. What a fake has created for the failed call, such as a connection, is that call's. */
+    List<Object> held(ErrorPath error) {
+        long call = error.testCall.filter(own -> own > 0).orElse(error.sequence);
+        return Stream.concat(uses().map(Use::receiver), sites.values().stream().flatMap(site -> site.results.stream())
+                .filter(result -> result.sequence <= call || result.sequence > error.sequence).map(Result::object))
                 .toList();
     }
 
@@ -132,7 +141,7 @@ final class TestCalls {
 
     /** Returns the objects that have had their closing call. The call that has failed counts only if it is {@code close}. */
     List<Object> closed(Predicate<String> isUsual, long failedCall) {
-        return uses().filter(use -> (use.receiver instanceof AutoCloseable && use.callee.equals("close"))
+        return uses().filter(use -> use.isClose()
                 || (use.sequence != failedCall && mayClose(use) && isUsual.test(use.key()))).map(Use::receiver).toList();
     }
 }

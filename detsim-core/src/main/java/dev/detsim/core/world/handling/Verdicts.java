@@ -62,7 +62,8 @@ final class Verdicts {
         var details = new ArrayList<>(List.of("place:   " + Location.brief(place), "fault:   " + fault(),
                 "         " + frames(), "handled: " + handlers(), "after:   " + after.getFirst()));
         after.stream().skip(1).forEach(line -> details.add("         " + line));
-        bugs.add(new HandlingBug(oracle, isStrong && canFail(oracle), place, error.planned.error().noun(), List.copyOf(details)));
+        bugs.add(new HandlingBug(oracle, isStrong && canFail(oracle), place, error.planned.error().noun(),
+                oracle == HandlingOracle.RESULT && error.absorber().isPresent(), List.copyOf(details)));
     }
 
     /** A finding fails the build only after a fault with which its oracle has proved right in nine of ten cases. */

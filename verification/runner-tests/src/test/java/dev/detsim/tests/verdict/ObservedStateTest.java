@@ -1,0 +1,47 @@
+package dev.detsim.tests.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.core.trace.HandlingOracle;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The oracles of error handling that compare what a case leaves, and what it stops, with the run without a fault. */
+@Tag("slow")
+class ObservedStateTest {
+    @TempDir
+    Path home;
+
+    private BuildResult search(String test) throws Exception {
+        return Build.of(home, StateSamples.class, test)
+                .with("enumerate=error-handling", "seeds=1", "delays=none", "main=" + StatePrograms.class.getName())
+                .run();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"leaksAfterPut, failure, LEAK, leakAfterPut", "leaksAndReturnsFalse, failure, LEAK, leakAndReturnFalse",
+        "closeFails, failure, LEAK, Journal.close", "reconnectLeaks, failure, LEAK, Reconnecting.send",
+        "writeLockStays, failure, LOCK, saveWithLock", "readLockStays, notice, LOCK, saveWithLock",
+        "permitStays, notice, LOCK, saveWithPermit", "temporaryFileStays, notice, LEFTOVER, saveThroughTemporaryFile",
+        "threadStays, notice, LEFTOVER, Exporter.export", "idleTaskEnds, failure, THREAD, flushIfDirty",
+        "workerEnds, failure, THREAD, Worker.work", "cacheDropsItsEntry, notice, RESULT, Cache."})
+    void aBrokenProgramHasOneFinding(String test, String level, HandlingOracle oracle, String method) throws Exception {
+        var result = search(test);
+        assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString().startsWith(level)
+                .contains(method).endsWith(oracle.headline());
+        result.expectStatus(level.equals("failure") ? 1 : 0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"correctRegistry", "correctOpener", "correctClose", "correctReconnect", "correctPermit",
+        "correctSignal", "correctTemporaryFile", "correctStop", "correctWithoutStop", "correctFiniteJob",
+        "correctBatch", "correctSupervisor"})
+    void aCorrectProgramHasNone(String test) throws Exception {
+        assertThat(search(test).expectStatus(0).console()).contains("error handling: no finding in")
+                .containsPattern("tried (\\d+) of \\1 places? in the main code").doesNotContain("could not be judged");
+    }
+}
