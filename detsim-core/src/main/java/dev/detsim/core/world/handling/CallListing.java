@@ -11,6 +11,7 @@ import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.TestLog;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,6 +33,8 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
     ProgramObserver observer;
     boolean isOver;
     private final Calls faults;
+    /** The threads that have called {@code accept}. */
+    private final BitSet acceptors = new BitSet();
     /** Whether the latest read from a connection has data to return. */
     private boolean hasData;
 
@@ -127,8 +130,11 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
     final boolean isInBackground(IoCall io, Delegations.Origin origin) {
         var waiter = waiterFor(io, origin);
         OwnStack stack = waiter.map(code::of).orElse(origin.stack());
-        return io.call() != SystemCall.TIMED_WAIT && waiter.orElse(origin.thread()).number != 0
-                && (stack.isInBackground() || (io.call() == SystemCall.ACCEPT && stack.own().isEmpty()));
+        int thread = waiter.orElse(origin.thread()).number;
+        // A test often starts a server's loop in a thread of its own.
+        boolean isListener = acceptors.get(thread) && (io.call() == SystemCall.ACCEPT || !stack.own().isEmpty());
+        return io.call() != SystemCall.TIMED_WAIT && thread != 0 && !stack.isDriver()
+                && (stack.hasOnlyMain() || isListener);
     }
 
     /** Returns the thread that waits while a library's thread makes a call for it. */
@@ -140,6 +146,11 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
     /** Returns what the hooks report to. */
     public DetsimObserver observer() {
         return observer;
+    }
+
+    @Override
+    public void accepts(Listener listener) {
+        note(thread -> acceptors.set(thread.number));
     }
 
     @Override

@@ -225,6 +225,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
 
     @Override
     public void accepts(Listener listener) {
+        super.accepts(listener);
         note(thread -> judge.watch.listeners.accepts(thread, listener, delegations.of(thread, false).stack()));
     }
 

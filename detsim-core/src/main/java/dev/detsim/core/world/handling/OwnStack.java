@@ -29,11 +29,6 @@ record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> o
         return !main.isEmpty() && main.size() == own.size();
     }
 
-    /** Returns whether no test waits for it: it is in a thread of the main code, or of a framework. */
-    boolean isInBackground() {
-        return hasOnlyMain() && !isDriver;
-    }
-
     /** Returns whether it only lets time pass, so that its timeout is none. */
     boolean isSleeping() {
         return jdkCall.endsWith(".sleep");

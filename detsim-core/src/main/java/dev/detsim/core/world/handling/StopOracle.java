@@ -22,7 +22,7 @@ record StopOracle(BackgroundWork work, Predicate<String> isUsual, ErrorPath erro
         // The threads of a single connection are meant to end with it. A client library can connect again.
         boolean isOfConnection =
                 (error.call == SystemCall.SEND || error.call == SystemCall.RECEIVE) && !error.isOfClient();
-        if (error.hasReachedOtherThread || (isOfConnection && !(isPeriodic && error.hasLeftMainCode()))) {
+        if (!error.stack.hasOnlyMain() || error.hasReachedOtherThread || (isOfConnection && !(isPeriodic && error.hasLeftMainCode()))) {
             return;
         }
         var entry = error.stack.main().getLast();
