@@ -70,7 +70,7 @@ public record SimulatedTest(TestClass owner, Method method) {
     /** Returns the annotation that applies. A jqwik property needs none, and a plain test that asks for a {@link Sim} lacks it. */
     public Optional<Simulation> annotation() {
         return AnnotationSupport.findAnnotation(method, Simulation.class)
-                .or(() -> Jupiter.isTest(method) ? owner.simulation() : Optional.empty());
+                .or(() -> owner.simulation().filter(ofClass -> Jupiter.isTest(method)));
     }
 
     /** Returns whether jqwik generates the method's arguments. */

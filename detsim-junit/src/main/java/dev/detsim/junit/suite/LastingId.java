@@ -17,7 +17,7 @@ final class LastingId {
     }
 
     static String of(String id) {
-        return HASH.matcher(id).replaceAll("");
+        return selects(id) ? id : HASH.matcher(id).replaceAll("");
     }
 
     /** Whether the test can be selected by this id: nothing is found by one without its hash. */
