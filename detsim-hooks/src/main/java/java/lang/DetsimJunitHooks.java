@@ -16,6 +16,7 @@ public final class DetsimJunitHooks {
     }
 
     /** {@code AnnotationUtils.findAnnotation}. */
+    @SuppressWarnings("NullableOptional") // An entry hook returns null to let the method run.
     public static @Nullable Optional<?> findAnnotation(@Nullable AnnotatedElement element, @Nullable Class<?> type) {
         return type != null && lacks(element, type) ? Optional.empty() : null;
     }
