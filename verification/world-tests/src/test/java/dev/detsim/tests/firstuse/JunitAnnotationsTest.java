@@ -114,6 +114,7 @@ class JunitAnnotationsTest {
         class Marked {
             @BrokenLevels.First
             @BrokenLevels.Second
+            @SuppressWarnings("UnusedMethod") // The test finds it by reflection.
             void method() {
             }
         }
@@ -129,6 +130,7 @@ class JunitAnnotationsTest {
     void theFirstSearchIsLikeTheSecond() {
         class Marked {
             @EnabledForJreRange(min = JRE.JAVA_21)
+            @SuppressWarnings("UnusedMethod") // The test finds it by reflection.
             void method() {
             }
         }
