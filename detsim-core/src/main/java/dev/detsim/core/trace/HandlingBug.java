@@ -9,11 +9,11 @@ import java.util.List;
  * @param isStrong whether the evidence is good enough to fail a build
  * @param place    the line of the main code that most likely needs the fix
  * @param cause    the {@linkplain CallError#noun kind} of the injected fault
- * @param isDeliberate whether a handler has chosen a wrong result over an exception. A class that does so has one design, and so one finding
+ * @param isOfClass whether all such findings in its class are one, because they follow from one design
  * @param details  the lines about the failed call, its handler and the state afterwards
  */
 public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceElement place, String cause,
-        boolean isDeliberate, List<String> details) {
+        boolean isOfClass, List<String> details) {
     /** Orders bugs by their severity, the worst first. */
     public static final Comparator<HandlingBug> WORST_FIRST =
             Comparator.comparing((HandlingBug bug) -> !bug.isStrong).thenComparing(HandlingBug::oracle)
@@ -28,7 +28,11 @@ public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceEle
     public String identity() {
         // Whether the caller learns of a missing effect depends on the call that fails.
         HandlingOracle group = oracle == HandlingOracle.ACKNOWLEDGED ? HandlingOracle.PARTIAL : oracle;
-        return isDeliberate ? place.getClassName().replaceFirst("\\$.*", "") + " " + group.word() : method() + (oracle.isOfMethod() ? " " + group.word() : ":" + place.getLineNumber());
+        if (isOfClass) {
+            return place.getClassName().replaceFirst("\\$.*", "") + " "
+                    + (oracle == HandlingOracle.SILENCE ? HandlingOracle.RESULT : oracle).word();
+        }
+        return method() + (oracle.isOfMethod() ? " " + group.word() : ":" + place.getLineNumber());
     }
 
     /** Returns the headline of its oracle, for its kind of fault. */

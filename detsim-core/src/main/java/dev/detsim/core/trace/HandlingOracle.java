@@ -34,7 +34,7 @@ public enum HandlingOracle {
 
     /** Returns whether its findings in one method are one bug, whatever their lines are. */
     public boolean isOfMethod() {
-        return this == LEAK || this == LEFTOVER || this == RETRY || this == ACKNOWLEDGED || this == PARTIAL || this == TWICE;
+        return this == LEAK || this == RETRY || this == ACKNOWLEDGED || this == PARTIAL || this == TWICE;
     }
 
     /** Returns its name in plans and in {@code detsim.symptoms}. */

@@ -152,11 +152,16 @@ final class HandlingSearches {
             return bug.details().isStrong() || bug.asNotice().filter(rules::counts).isPresent();
         }
 
+        @Override
+        public boolean isKnown(Bug.Handling bug) {
+            return setup.triage().excuses(bug.details());
+        }
+
         /** A search can take long, so a failure is printed at once. */
         @Override
         public void found(Subject test, HandlingResults.Found finding) {
             var bug = finding.bug().details();
-            if (!setup.triage().excuses(bug) && reported.isNews(finding.bug(), Finding.Level.FAILURE)) {
+            if (!isKnown(finding.bug()) && reported.isNews(finding.bug(), Finding.Level.FAILURE)) {
                 runner.summary().addFoundSoFar(finding.bug(), test);
                 runner.print(Plain
                         .text("detsim: error handling: %s: %s\nreproduce: %s".formatted(Location.brief(bug.place()),
@@ -168,7 +173,7 @@ final class HandlingSearches {
         public Coverage report(HandlingResults results, Coverage ofRuns) {
             var tests = new LinkedHashMap<HandlingResults.Found, Subject>();
             for (var found : results.worstFirst()) {
-                boolean isKnown = setup.triage().excuses(found.bug().details());
+                boolean isKnown = isKnown(found.bug());
                 if (counts(found.bug()) && (isKnown || reported.claim(found.bug(), found.bug().level(rules)))) {
                     Subject owner = subjects.stream().filter(subject -> subject.id().equals(found.owner())).findFirst()
                             .orElseThrow();

@@ -1,5 +1,6 @@
 package dev.detsim.core.world.handling;
 
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -28,20 +29,26 @@ final class CaseObserver extends ProgramObserver {
             run.note(thread -> waitOf(thread).filter(stack -> !stack.isSleeping())
                     .ifPresent(stack -> judge.hangs.hasTimeout(stack, timeoutNanos)));
         }
-        super.blocks(timeoutNanos);
+        if (run.mayFail(SystemCall.WAIT) || run.mayFail(SystemCall.TIMED_WAIT)) {
+            super.blocks(timeoutNanos);
+        }
     }
 
     @Override
     public void returns(String method) {
         if (followsMainCode) {
-            run.note(_ -> judge.watch.work().ifPresent(work -> work.ran(method)));
+            judge.watch.work().orElseThrow().ran(method);
         }
-        super.returns(method);
+        if (run.mayFail(SystemCall.CALLBACK)) {
+            super.returns(method);
+        }
     }
 
     @Override
     public void calls(@Nullable Object receiver, String site) {
-        if (run.observe(thread -> Optional.of(judge.tests.add(thread, receiver, site))).orElse(false)) {
+        if (judge.tests.addIfHot(run.threads.running(), receiver, site)) {
+            mayBeBackInTest();
+        } else if (run.observe(thread -> Optional.of(judge.tests.add(thread, receiver, site))).orElse(false)) {
             mayBeBackInTest();
             judge.watch.testGoesOn();
         }
@@ -49,14 +56,16 @@ final class CaseObserver extends ProgramObserver {
 
     /** Clears an injected interrupt once its call has ended, so that it does not disturb the test's closing calls too. */
     void mayBeBackInTest() {
-        if (run.hasInjected() && run.observe(thread -> Optional.of(judge.interrupts.mayBeBack(thread))).orElse(false)) {
+        if (judge.interrupts.isPending() && run.observe(thread -> Optional.of(judge.interrupts.mayBeBack(thread))).orElse(false)) {
             var _ = Thread.interrupted();
         }
     }
 
     @Override
     public void gets(Object result, String site) {
-        run.note(_ -> judge.tests.got(result, site));
+        if (!judge.tests.gotIfHot(result, site)) {
+            run.note(_ -> judge.tests.got(result, site));
+        }
     }
 
     @Override

@@ -84,11 +84,14 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
 
     /** Each call that matters costs a stack trace. */
     private boolean matters(SystemCall call) {
-        boolean mayFail = planned.map(own -> own.call().equals(call.word())
-                && (error == null || !errors.isEmpty() || !isRepeated || (call.isOfDisk() && !error.isMadeUp)))
-                .orElse(true);
-        return mayFail || program.followsMainCode || call == SystemCall.CREATE || call == SystemCall.UNLINK
+        return mayFail(call) || program.followsMainCode || call == SystemCall.CREATE || call == SystemCall.UNLINK
                 || call == SystemCall.RENAME;
+    }
+
+    /** Returns whether a call has to be listed, may get the plan's fault, or may repeat the call that has got it. */
+    boolean mayFail(SystemCall call) {
+        return planned.isEmpty() || (planned.get().call().equals(call.word()) && (error == null
+                || (!call.errors().isEmpty() && (!errors.isEmpty() || !isRepeated || (call.isOfDisk() && !error.isMadeUp)))));
     }
 
     @Override

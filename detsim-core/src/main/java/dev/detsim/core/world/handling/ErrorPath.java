@@ -166,7 +166,7 @@ final class ErrorPath {
             hasReachedFramework |= isOwnThread && here.own().isEmpty() && !stack.own().isEmpty();
         }
         if (isOwnThread && isFirstFailure(thrown) && isInMain && !hasPassed(here.place())) {
-            handlers.add(new Handler(here.place(), code.codeAt(here.place())));
+            handlers.add(code.handlerAt(here.place()));
         }
     }
 

@@ -31,6 +31,11 @@ final class InterruptOracle {
         inCall = thread;
     }
 
+    /** Returns whether an interrupted call has not been seen to end. Call it in any mode. */
+    boolean isPending() {
+        return inCall != null;
+    }
+
     /** Notes that a thread may have left the main code, and returns whether it has just ended the interrupted call. */
     @SuppressWarnings("ReferenceEquality")
     boolean mayBeBack(SimThread running) {

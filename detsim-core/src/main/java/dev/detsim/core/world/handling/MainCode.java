@@ -41,6 +41,7 @@ final class MainCode {
     private final Map<String, Class<?>> classes = new HashMap<>(); // never iterated
     private final Map<Long, OwnStack> stacks = new HashMap<>(); // never iterated
     private final Map<Long, Optional<OwnStack>> callbacks = new HashMap<>(); // never iterated
+    private final Map<StackTraceElement, Handler> handlers = new HashMap<>(); // never iterated
     private final Map<StackTraceElement, MethodCode> methods = new HashMap<>(); // never iterated
     private final Map<StackTraceElement, Optional<StackTraceElement>> intercepted = new HashMap<>(); // never iterated
 
@@ -201,7 +202,12 @@ final class MainCode {
         return codeAt(frame).linesOfCatches()
                 .mapToObj(line -> new StackTraceElement(frame.getClassName(), frame.getMethodName(),
                         frame.getFileName(), line))
-                .anyMatch(handler -> !new Handler(handler, codeAt(handler)).reacts());
+                .anyMatch(handler -> !handlerAt(handler).reacts());
+    }
+
+    /** Returns the handler that begins at a frame of the main code. */
+    Handler handlerAt(StackTraceElement frame) {
+        return handlers.computeIfAbsent(frame, _ -> new Handler(frame, codeAt(frame)));
     }
 
     /** Returns the code around a frame of the main code. */

@@ -20,14 +20,14 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
     /** After these faults, a correct program can have another result without any error. */
     private static final Set<CallError> UNNOTICEABLE = Set.of(CallError.ENOENT, CallError.TRUNCATED);
 
-    /** Judges a test that has passed although a write is missing. A retry of fsync can succeed although the data is lost. */
+    /** Judges a write that may be missing. A retry of fsync can succeed although the data is lost. */
     void judgeSilence() {
         boolean isMissing = WRITES.contains(error.call) && (!error.isMadeUp || error.call == SystemCall.FSYNC);
         // Tests often run with their loggers turned off, so only the handler's code shows that it logs.
         if (isMissing && !error.stack.own().isEmpty() && !error.isLogged
                 && error.handlers.stream().noneMatch(Handler::logs) && !isTold()) {
             verdicts.add(HandlingOracle.SILENCE, false, error.place(), error.call == SystemCall.FSYNC
-                    ? "the test passes, and no later call reports that the data may not be on the disk"
+                    ? "no later call reports that the data may not be on the disk"
                     : "the code goes on as if the " + error.call.word() + " had succeeded");
         }
     }
@@ -44,16 +44,21 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
         if (!stack.own().isEmpty() && (error.planned.error() == CallError.SHORT || isUnexplained(failure, stack))) {
             verdicts.add(HandlingOracle.RESULT, false, error.place(), "the test fails later with %s, at %s"
                     .formatted(Verdicts.describe(failure), Location.brief(stack.own().getFirst())));
+        } else if (error.handlers.isEmpty() && !isOfSameCall(stack) && !error.isIn(failure)) {
+            judgeSilence(); // A handler may have returned a value that says so, but the JDK has hidden this error.
         }
+    }
+
+    /** Returns whether the call that got the error has failed, or has returned a value that says so. */
+    private boolean isOfSameCall(OwnStack failure) {
+        return !failure.callers().isEmpty() && failure.callers().equals(error.stack.callers());
     }
 
     private boolean isUnexplained(Throwable failure, OwnStack stack) {
         boolean mustBeTold = (error.call == SystemCall.CALLBACK && error.absorber().isEmpty()) || error.call == SystemCall.JDBC
                 || (error.call.isOfDisk() && error.call != SystemCall.UNLINK);
         if (!mustBeTold || !error.planned.isOnce() || UNNOTICEABLE.contains(error.planned.error())
-                || error.hasReachedCaller() || error.isIn(failure)
-                // The call that got the error has failed, or has returned a value that says so.
-                || (!stack.callers().isEmpty() && stack.callers().equals(error.stack.callers()))) {
+                || error.hasReachedCaller() || error.isIn(failure) || isOfSameCall(stack)) {
             return false;
         }
         boolean isBroken = stack.isOfMain() && CauseChain.root(failure) instanceof RuntimeException;

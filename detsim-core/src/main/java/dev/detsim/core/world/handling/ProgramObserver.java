@@ -5,6 +5,7 @@ import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,8 +21,10 @@ sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
     private static final long LONGEST_TIMEOUT = TimeUnit.SECONDS.toNanos(120);
 
     private final CallListing listing;
-    /** The calls of each method in the running test, or the maximum if it is no method of the tests. */
+    /** The calls of each method in the running test. */
     private final Map<String, Integer> callbacks = new HashMap<>(); // never iterated
+    /** The methods that have had their maximum, by the hash of their name, which is a constant. They need no real mode. */
+    private final @Nullable String[] exhausted = new String[256];
 
     ProgramObserver(CallListing listing) {
         this.listing = listing;
@@ -30,6 +33,7 @@ sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
     /** Notes that a test starts. Call it in real mode. */
     final void testStarts() {
         callbacks.clear();
+        Arrays.fill(exhausted, null);
     }
 
     /** Makes the running thread's wait time out. It is called in real mode. */
@@ -54,16 +58,24 @@ sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
 
     /** A callback throws when it has done its work, so that the test fails only if the main code then leaves out other work. */
     @Override
+    @SuppressWarnings("ReferenceEquality")
     public void returns(String method) {
-        if (offer(SystemCall.CALLBACK, method, _ -> isDue(method) ? listing.code.belowCallback() : Optional.empty())) {
+        if (exhausted[slotOf(method)] != method && offer(SystemCall.CALLBACK, method, _ -> isDue(method) ? listing.code.belowCallback() : Optional.empty())) {
             throw new RuntimeException(CallError.EXCEPTION.message());
         }
     }
 
+    private int slotOf(String method) {
+        return method.hashCode() & (exhausted.length - 1);
+    }
+
     private boolean isDue(String method) {
-        return callbacks.compute(method, (_, count) -> count != null ? Math.min(count, MOST_CALLBACKS) + 1
-                : listing.code.isTest(method.substring(0, method.lastIndexOf('.'))) ? 1
-                        : MOST_CALLBACKS + 1) <= MOST_CALLBACKS;
+        boolean isDue = callbacks.merge(method, 1, Integer::sum) <= MOST_CALLBACKS
+                && listing.code.isTest(method.substring(0, method.lastIndexOf('.')));
+        if (!isDue) {
+            exhausted[slotOf(method)] = method;
+        }
+        return isDue;
     }
 
     @Override

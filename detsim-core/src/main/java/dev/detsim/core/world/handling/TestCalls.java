@@ -24,11 +24,17 @@ final class TestCalls {
     /** Number of the latest receivers, and of the latest results, that are kept for each call site. */
     private static final int KEPT = 32;
 
+    /** Number of calls after which a site keeps only its latest receiver and result, and needs no real mode. */
+    private static final int HOT = 1_000;
+
     private final MainCode code;
+    /** The sites with so many calls, by the hash of their text, which is a constant. */
+    private final @Nullable Site[] hot = new Site[256];
     private final Map<String, Site> sites = new LinkedHashMap<>();
     private long sequence;
 
     private static final class Site {
+        final String text;
         /** Its class and line. */
         final String line;
         final String callee;
@@ -38,8 +44,14 @@ final class TestCalls {
         long sequence;
         @Nullable
         SimThread thread;
+        int calls;
+        @Nullable
+        Object receiver;
+        @Nullable
+        Object result;
 
         Site(String text, MainCode code) {
+            this.text = text;
             line = text.substring(0, text.indexOf(' ', text.lastIndexOf(':')));
             callee = text.substring(line.length() + 1);
             isOfTest = code.isTest(line.substring(0, line.lastIndexOf(':')));
@@ -67,6 +79,9 @@ final class TestCalls {
     /** Notes a call, and returns whether a test makes it. A build can compile main code and tests into one directory. */
     boolean add(SimThread thread, @Nullable Object receiver, String text) {
         Site site = sites.computeIfAbsent(text, _ -> new Site(text, code));
+        if (++site.calls >= HOT || !site.isOfTest) {
+            hot[text.hashCode() & (hot.length - 1)] = site;
+        }
         if (site.isOfTest) {
             site.sequence = ++sequence;
             site.thread = thread;
@@ -76,6 +91,31 @@ final class TestCalls {
             }
         }
         return site.isOfTest;
+    }
+
+    private @Nullable Site hot(String text) {
+        Site site = hot[text.hashCode() & (hot.length - 1)];
+        return site != null && site.text == text ? site : null;
+    }
+
+    /** Notes a call if its site is hot, and returns whether it is. Call it in any mode. */
+    boolean addIfHot(@Nullable SimThread thread, @Nullable Object receiver, String text) {
+        Site site = hot(text);
+        if (site != null && site.isOfTest) {
+            site.sequence = ++sequence;
+            site.thread = thread;
+            site.receiver = receiver;
+        }
+        return site != null;
+    }
+
+    /** Does the same for the result of a call. */
+    boolean gotIfHot(Object result, String text) {
+        Site site = hot(text);
+        if (site != null && site.isOfTest) {
+            site.result = result;
+        }
+        return site != null;
     }
 
     /** Notes the result of a call. */
@@ -115,9 +155,11 @@ final class TestCalls {
     /** Returns the objects that the tests have got or used. What a fake has created for the failed call, such as a connection, is that call's. */
     List<Object> held(ErrorPath error) {
         long call = error.testCall.filter(own -> own > 0).orElse(error.sequence);
-        return Stream.concat(uses().map(Use::receiver), sites.values().stream().flatMap(site -> site.results.stream())
-                .filter(result -> result.sequence <= call || result.sequence > error.sequence).map(Result::object))
-                .toList();
+        var results = sites.values().stream().flatMap(site -> site.results.stream())
+                .filter(result -> result.sequence <= call || result.sequence > error.sequence).map(Result::object);
+        var latest = sites.values().stream()
+                .flatMap(site -> Stream.concat(Stream.ofNullable(site.receiver), Stream.ofNullable(site.result)));
+        return Stream.of(uses().map(Use::receiver), results, latest).flatMap(objects -> objects).toList();
     }
 
     /** Returns the keys of the closing calls, in a run without a fault. */

@@ -62,8 +62,11 @@ final class Verdicts {
         var details = new ArrayList<>(List.of("place:   " + Location.brief(place), "fault:   " + fault(),
                 "         " + frames(), "handled: " + handlers(), "after:   " + after.getFirst()));
         after.stream().skip(1).forEach(line -> details.add("         " + line));
+        // A cache that drops an entry after an error does so in each of its handlers.
+        boolean isOfClass =
+                oracle == HandlingOracle.LEFTOVER || ((oracle == HandlingOracle.RESULT || oracle == HandlingOracle.SILENCE) && error.absorber().isPresent());
         bugs.add(new HandlingBug(oracle, isStrong && canFail(oracle), place, error.planned.error().noun(),
-                oracle == HandlingOracle.RESULT && error.absorber().isPresent(), List.copyOf(details)));
+                isOfClass, List.copyOf(details)));
     }
 
     /** A finding fails the build only after a fault with which its oracle has proved right in nine of ten cases. */

@@ -1,6 +1,7 @@
 package dev.detsim.runner.search.handling;
 
 import dev.detsim.core.trace.HandlingSurvey;
+import dev.detsim.core.trace.SystemCall;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -61,13 +62,16 @@ final class HandlingAgenda {
         if (ran.error > 0) {
             return;
         }
-        IntStream.range(1, calls).forEach(call -> add(ran.stack, ran.test, call, 0, true));
+        IntStream.range(1, calls).forEach(sample -> add(ran.stack, ran.test, sample, 0, true));
         if (ran.test == 0) {
             IntStream.range(1, ran.stack.site.call().faults().size())
                     .forEach(error -> add(ran.stack, 0, 0, error, true));
         }
-        if (ran.stack.site.call().isOfDisk() && ran.stack.mayHave(ran.test + 1)
-                && (injection.isAbsorbed() || ran.test > 0)) {
+        // Only a test that connects shows that a listener serves more than one connection.
+        SystemCall call = ran.stack.site.call();
+        boolean needsOtherTest = call.isOfDisk() ? injection.isAbsorbed() || ran.test > 0
+                : call == SystemCall.ACCEPT && injection.isAbsorbed() && injection.bugs().isEmpty();
+        if (needsOtherTest && ran.stack.mayHave(ran.test + 1)) {
             add(ran.stack, ran.test + 1, 0, 0, true);
         }
     }

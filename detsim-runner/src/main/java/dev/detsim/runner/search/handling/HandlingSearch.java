@@ -84,6 +84,9 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
         /** Returns whether the user wants to know of a bug. */
         boolean counts(Bug.Handling bug);
 
+        /** Returns whether the baseline excuses a bug. */
+        boolean isKnown(Bug.Handling bug);
+
         /** Prints the results of all jobs, and states what they cover, given how their runs have ended. */
         Coverage report(HandlingResults results, Coverage ofRuns);
 
@@ -340,8 +343,9 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
                 ran.plan.with(ran.plan.settings().with(Option.ORACLE, bug.oracle().word() + " in " + bug.method()));
         var found = new Found(runs.identity().of(bug), ran.driver.owner.id(),
                 PlanText.of(failing, ran.run.failedBy(new ErrorHandlingError(bug))), 1);
-        // A bug that the user ignores must not displace another one at its place.
-        String key = found.bug().identity() + (listener.counts(found.bug()) ? "" : " ignored");
+        // A bug that the user ignores must not displace another one at its place, nor a known one another in its class.
+        String key = found.bug().identity() + (listener.counts(found.bug()) ? "" : " ignored")
+                + (bug.isOfClass() && listener.isKnown(found.bug()) ? " known" : "");
         Found earlier = findings.get(key);
         findings.merge(key, found, Found::plus);
         if (bug.isStrong() && (earlier == null || !earlier.bug().details().isStrong())) {

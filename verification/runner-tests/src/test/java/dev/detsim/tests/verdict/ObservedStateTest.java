@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.trace.HandlingOracle;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -16,10 +18,9 @@ class ObservedStateTest {
     @TempDir
     Path home;
 
-    private BuildResult search(String test) throws Exception {
-        return Build.of(home, StateSamples.class, test)
-                .with("enumerate=error-handling", "seeds=1", "delays=none", "main=" + StatePrograms.class.getName())
-                .run();
+    private Build search(String test) {
+        return Build.of(home, StateSamples.class, test).with("enumerate=error-handling", "seeds=1", "delays=none",
+                "main=" + StatePrograms.class.getName());
     }
 
     @ParameterizedTest
@@ -30,10 +31,19 @@ class ObservedStateTest {
         "threadStays, notice, LEFTOVER, Exporter.export", "idleTaskEnds, failure, THREAD, flushIfDirty",
         "workerEnds, failure, THREAD, Worker.work", "cacheDropsItsEntry, notice, RESULT, Cache."})
     void aBrokenProgramHasOneFinding(String test, String level, HandlingOracle oracle, String method) throws Exception {
-        var result = search(test);
+        var result = search(test).run();
         assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString().startsWith(level)
                 .contains(method).endsWith(oracle.headline());
         result.expectStatus(level.equals("failure") ? 1 : 0);
+    }
+
+    @Test
+    void theEntryOfOneHandlerDoesNotExcuseAnotherInItsClass() throws Exception {
+        var failing = search("cacheDropsItsEntry").with("symptoms=fail");
+        var first = failing.withBaseline(List.of()).run().newEntries();
+        assertThat(first).hasSize(1);
+        assertThat(failing.withBaseline(first).run().expectStatus(1).newEntries()).hasSize(1)
+                .doesNotContainAnyElementsOf(first);
     }
 
     @ParameterizedTest
@@ -41,7 +51,7 @@ class ObservedStateTest {
         "correctSignal", "correctTemporaryFile", "correctStop", "correctWithoutStop", "correctFiniteJob",
         "correctBatch", "correctSupervisor"})
     void aCorrectProgramHasNone(String test) throws Exception {
-        assertThat(search(test).expectStatus(0).console()).contains("error handling: no finding in")
+        assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
                 .containsPattern("tried (\\d+) of \\1 places? in the main code").doesNotContain("could not be judged");
     }
 }
