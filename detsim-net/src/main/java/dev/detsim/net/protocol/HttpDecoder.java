@@ -36,8 +36,11 @@ final class HttpDecoder implements Protocol.Decoder {
         /** Takes a request line, and returns the consumer of the final status of its response. */
         IntConsumer request(String method, String target);
 
-        /** Takes a header line or a part of the body of the latest request. */
-        void content(String text, boolean isHeader);
+        /** Takes a header line of the latest request, in lower case. */
+        void header(String line);
+
+        /** Takes a part of its body. */
+        void body(ByteBuffer part);
     }
 
     HttpDecoder() {
@@ -46,7 +49,7 @@ final class HttpDecoder implements Protocol.Decoder {
 
     HttpDecoder(Listener listener) {
         this.listener = listener;
-        requests.onContent(listener::content);
+        requests.onContent(listener::header, listener::body);
     }
 
     @Override

@@ -1,11 +1,8 @@
 package dev.detsim.net.protocol;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-
 import dev.detsim.core.trace.ByteText;
 import java.nio.ByteBuffer;
 import java.util.Locale;
-import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
@@ -33,7 +30,8 @@ final class HttpReader {
     private boolean hasExpectation;
     private boolean isBeforeBody;
     private @Nullable Consumer<String> bodies;
-    private @Nullable BiConsumer<String, Boolean> contents;
+    private Consumer<String> headers = _ -> {};
+    private @Nullable Consumer<ByteBuffer> contents;
 
     /** What a start line says about the body of its message. */
     enum Body {
@@ -76,14 +74,15 @@ final class HttpReader {
         bodies = consumer;
     }
 
-    /** Sets the consumer of all header lines, which it gets with true, and of all bytes of bodies. */
-    void onContent(BiConsumer<String, Boolean> consumer) {
-        contents = consumer;
+    /** Sets the consumers of all header lines and of all bytes of bodies. From now on, no line is shortened. */
+    void onContent(Consumer<String> ofHeaders, Consumer<ByteBuffer> ofBodies) {
+        headers = ofHeaders;
+        contents = ofBodies;
     }
 
     private void showBody(ByteBuffer bytes, int length) {
         if (contents != null) {
-            contents.accept(ISO_8859_1.decode(bytes.slice(bytes.position(), length)).toString(), false);
+            contents.accept(bytes.slice(bytes.position(), length));
         }
         if (isBeforeBody && bodies != null) {
             byte[] first = new byte[Math.min(length, ByteText.SHOWN + ByteText.CONTEXT)];
@@ -111,7 +110,7 @@ final class HttpReader {
         } else if (state == State.START_LINE && next < ' ' && next != '\r' && next != '\t') {
             state = State.STOPPED; // TLS and other binary protocols may never send a line break
         } else {
-            if (line.length() == MAX_LINE) {
+            if (line.length() == MAX_LINE && contents == null) {
                 line.deleteCharAt(MAX_LINE - KEPT_AT_END);
             }
             line.append(next);
@@ -138,9 +137,7 @@ final class HttpReader {
     }
 
     private State afterHeader(String header) {
-        if (contents != null) {
-            contents.accept(header, true);
-        }
+        headers.accept(header);
         String value = header.substring(header.indexOf(':') + 1).strip();
         hasExpectation |= header.startsWith("expect:");
         if (header.startsWith("transfer-encoding:")) {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Reports the records that Kafka's brokers accept, and the polls and offset commits of consumers. */
@@ -26,7 +27,9 @@ public final class KafkaEffects implements EffectProtocol {
     private static final Map<Short, Versions> VERSIONS = Map.of(PRODUCE, new Versions(9, 13), METADATA,
             new Versions(9, 13), OFFSET_COMMIT, new Versions(8, 10), INIT_PRODUCER_ID, new Versions(2, 6), END_TXN,
             new Versions(3, 5), TXN_OFFSET_COMMIT, new Versions(3, 6));
-    private static final int COMPRESSION = 7;
+    /** The other requests that change no data: they read, log in, send metrics, or keep a client in its group or transaction. */
+    private static final Set<Integer> WITHOUT_EFFECT = Set.of(2, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 23, 24, 25, 29, 32,
+            35, 36, 41, 46, 48, 50, 55, 60, 61, 65, 66, 68, 69, 71, 72, 74, 75, 76, 77, 88, 89, 90);
     private static final SideEffect ACKNOWLEDGEMENT = SideEffect.of(SideEffect.Type.ACKNOWLEDGEMENT, "", "");
 
     // These maps are never iterated.
@@ -86,6 +89,8 @@ public final class KafkaEffects implements EffectProtocol {
                     response.skipTags();
                     reader.accept(response);
                 });
+            } else if (!WITHOUT_EFFECT.contains((int) api)) {
+                effects.accept(SideEffect.unknown("Kafka request " + api));
             }
         }
     }
@@ -132,7 +137,7 @@ public final class KafkaEffects implements EffectProtocol {
             String topic = topic(request, version >= 13);
             request.forEach(() -> {
                 String partition = topic + " " + request.in.getInt();
-                records.put(partition, recordsIn(request.take(request.length()), topic, partition));
+                records.put(partition, KafkaRecords.effectsOf(request.take(request.length()), topic, partition));
             });
         });
         if (!hasResponse) {
@@ -156,29 +161,6 @@ public final class KafkaEffects implements EffectProtocol {
 
     private String topic(KafkaMessage message, boolean isId) {
         return isId ? topicsById.getOrDefault(message.uuid(), "a topic") : message.string();
-    }
-
-    /** Reads a record batch. The broker drops a repeat with the same producer and sequence number, so these are the idempotency key. */
-    private static List<SideEffect> recordsIn(KafkaMessage batch, String topic, String partition) {
-        boolean isCompressed = (batch.skip(21).in.getShort() & COMPRESSION) != 0;
-        long producer = batch.skip(20).in.getLong();
-        String stream = partition + " " + producer + " " + batch.in.getShort() + " ";
-        int sequence = batch.in.getInt();
-        var records = new ArrayList<SideEffect>();
-        for (int index = 0, count = batch.in.getInt(); index < count; index++) {
-            records.add(SideEffect.of(SideEffect.Type.RECORD, "record for", topic)
-                    .withValues(isCompressed ? "" : valueOf(batch.field()))
-                    .withKey(producer < 0 ? "" : stream + (sequence + index))
-                    .withIf(true, SideEffect.Trait.REPEATABLE));
-        }
-        return records;
-    }
-
-    private static String valueOf(KafkaMessage record) {
-        var _ = record.skip(1).unsignedVarint(); // the timestamp
-        var _ = record.unsignedVarint(); // the offset
-        var _ = record.field(); // the key
-        return record.field().text();
     }
 
     private void readTopicIds(int version, KafkaMessage response) {

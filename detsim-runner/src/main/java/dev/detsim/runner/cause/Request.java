@@ -1,18 +1,17 @@
 package dev.detsim.runner.cause;
 
+import dev.detsim.core.sql.ParsedSql;
+import dev.detsim.core.sql.SqlDialect;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * A command, an SQL statement or an HTTP request, with the data that it touches.
@@ -27,16 +26,9 @@ record Request(Protocol protocol, String resource, Set<String> values, boolean i
     private static final Pattern WITH_RESULT = Pattern.compile("(?s)(?:\\S+: )?(.*?)(?: -> (.*))?");
     /** In SQL, an earlier arrow is an operator. */
     private static final Pattern SQL_WITH_RESULT = Pattern.compile("(?s)(?:\\S+: )?(?:(.*) -> (.*)|(.*))");
-    private static final Pattern COMMENT = Pattern.compile("/\\*.*?\\*/");
-    /** A keyword and the tables after it, each with an optional alias. */
-    private static final Pattern TABLES = Pattern.compile(
-            "(?i)\\b(?:from|join|into|(?<!for |do |key )update) ((?:[\\w.\"`]++(?: as)?(?: \\w++)?, ?){0,20}[\\w.\"`]++)");
-    private static final Pattern QUERY = Pattern.compile("(?is)[\\s(]*+(?:select|with)\\b.*");
-    private static final Pattern WRITE = Pattern.compile("(?i)\\b(?:insert into|delete from|update \\S+ set)\\b");
     /** The commands whose first arguments are a script, a count or a timeout. */
     private static final Pattern KEY_COMES_LATER =
             Pattern.compile("(?i)(?:eval\\w*|fcall\\w*|\\w*mpop|[sz](?:union|inter|diff)(?:card)?|select|wait)\\b");
-    private static final Pattern LITERAL = Pattern.compile("'[^']*+'|\\b\\d++\\b");
     private static final Pattern WORD = Pattern.compile("\"[^\"]*+\"|\\S++");
 
     /** The syntax of a request. */
@@ -73,16 +65,10 @@ record Request(Protocol protocol, String resource, Set<String> values, boolean i
 
     /** A query without a table counts only if it calls a function, which may read one. */
     private static Optional<Request> statement(String text, String result) {
-        String sql = COMMENT.matcher(text).replaceAll("");
-        String code = LITERAL.matcher(sql).replaceAll("0");
-        String tables = TABLES.matcher(code).results().flatMap(found -> Stream.of(found.group(1).split(", ?")))
-                .map(table -> table.replaceAll(" .*|[\"`]", "").replaceFirst(".*\\.", "").toLowerCase(Locale.ROOT))
-                .distinct().collect(Collectors.joining(", "));
-        boolean isRead = QUERY.matcher(code).matches() && !WRITE.matcher(code).find();
-        return tables.isEmpty() && !(isRead && code.contains("(")) ? Optional.empty()
-                : Optional.of(new Request(Protocol.SQL, tables,
-                        LITERAL.matcher(sql).results().map(MatchResult::group).collect(Collectors.toSet()), isRead,
-                        result));
+        var sql = new ParsedSql(text, SqlDialect.POSTGRESQL);
+        String tables = String.join(", ", sql.tables());
+        return tables.isEmpty() && !(sql.isQuery() && sql.hasBrackets()) ? Optional.empty()
+                : Optional.of(new Request(Protocol.SQL, tables, Set.copyOf(sql.literals()), sql.isQuery(), result));
     }
 
     /** Returns whether another request touches this one's resource. A path also includes the paths below it. */

@@ -24,6 +24,8 @@ final class Delegations {
     private final BitSet ofProject = new BitSet();
     /** The threads that a framework has woken since they got their origin, so that they may work for that framework. */
     private final BitSet shared = new BitSet();
+    /** The threads that no other has woken since their start. A client that starts its thread has no request for it yet. */
+    private final BitSet onlyStarted = new BitSet();
 
     /** The project's thread and stack that have handed work to a library. */
     record Origin(SimThread thread, OwnStack stack, Optional<OperationTracker.Step> step) {
@@ -39,11 +41,16 @@ final class Delegations {
     void starts(SimThread running, OwnStack stack, SimThread started) {
         handOver(new Origin(running, stack, operations.at(running, stack)), started, starters);
         wakes(running, stack, started);
+        onlyStarted.set(started.number);
     }
 
     /** Notes that the running thread wakes another one. */
     void wakes(SimThread running, OwnStack stack, SimThread woken) {
         lastSignals.put(woken.number, running);
+        onlyStarted.clear(woken.number);
+        if (stack.isAtOwnSocket() && !ofProject.get(woken.number)) {
+            operations.drives(running, woken);
+        }
         operations.delegates(stack);
         var sender = new Origin(running, stack, operations.at(running, stack));
         operations.wakes(running, sender.step, woken);
@@ -54,13 +61,16 @@ final class Delegations {
     /** Notes that a thread waits. It may have handed work to a library's thread that was runnable already, and so needed no wakeup. */
     void blocks(SimThread blocked) {
         var runnable = threads.list().stream().filter(other -> other.state.isReady() && other.process == blocked.process
-                && !ofProject.get(other.number) && !hasMainWorkFrom(other, blocked)).toList();
+                && !ofProject.get(other.number) && (onlyStarted.get(other.number) || !hasMainWorkFrom(other, blocked)))
+                .toList();
         OwnStack stack = runnable.isEmpty() ? null : code.of(blocked);
         if (stack != null && !stack.own().isEmpty() && !stack.isAtOwnSocket()) {
             var origin = new Origin(blocked, stack, operations.at(blocked, stack));
-            runnable.forEach(other -> {
+            boolean waitsForClient = stack.isOfMain() && stack.isInLibrary();
+            runnable.stream().filter(other -> waitsForClient || !hasMainWorkFrom(other, blocked)).forEach(other -> {
                 wakers.assign(other, origin);
                 shared.clear(other.number);
+                onlyStarted.clear(other.number);
                 lastSignals.put(other.number, blocked);
             });
         }

@@ -52,9 +52,10 @@ final class EffectComparison {
     /** Returns the consumer of a request's effects. Call both in real mode. */
     Consumer<SideEffect> request(Delegations.Origin origin) {
         operations.delegates(origin.stack());
+        var senders = operations.withDriver(origin.thread());
         return effect -> {
             if (!hasLasted) { // The teardown and later tests do not count.
-                log.add(effect, origin);
+                log.add(effect, origin, senders);
             }
         };
     }
@@ -139,7 +140,7 @@ final class EffectComparison {
 
     /** Returns the keys of this run's effects. */
     Stream<String> shapes() {
-        return log.entries().stream().map(EffectLog.Entry::shape);
+        return log.shapes();
     }
 
     List<String> opaque() {

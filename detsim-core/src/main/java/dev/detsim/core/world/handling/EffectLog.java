@@ -17,10 +17,16 @@ import java.util.stream.Stream;
 
 /** The side effects of a run, in the order in which the servers have committed them. Use it in real mode. */
 final class EffectLog {
+    /** The shape that every run with effects has. An older plan lacks it, and has the shapes of shortened messages. */
+    static final String WHOLE_MESSAGES = "whole messages";
+
     private final Clock clock;
     private final List<Entry> entries = new ArrayList<>();
+    private final Map<String, List<Entry>> byKind = new HashMap<>(); // never iterated
     private final Set<String> keys = new HashSet<>(); // never iterated
     private final Set<String> opaque = new TreeSet<>();
+    /** The same for the sockets that the main code uses without a library. */
+    private final Set<String> ownProtocols = new TreeSet<>();
     private final Set<String> opaqueShapes = new HashSet<>(); // never iterated
     // These maps have the latest time for each thread's number, and are never iterated.
     private final Map<Integer, Long> acknowledgements = new HashMap<>();
@@ -42,33 +48,50 @@ final class EffectLog {
         this.clock = clock;
     }
 
-    /** Adds an effect, unless it has the idempotency key of an earlier one. */
-    void add(SideEffect effect, Delegations.Origin origin) {
+    /** Adds an effect, unless it has the idempotency key of an earlier one. Any of {@code senders} may be a consumer's thread. */
+    void add(SideEffect effect, Delegations.Origin origin, List<SimThread> senders) {
         var entry = new Entry(effect, origin, clock.now());
         switch (effect.type()) {
-            case ACKNOWLEDGEMENT -> acknowledgements.put(origin.thread().number, clock.now());
-            case POLL -> polls.put(origin.thread().number, clock.now());
-            case UNKNOWN -> {
-                if (origin.step().isPresent() && origin.stack().isInLibrary()) {
-                    opaque.add(effect.kind() + ", at " + Location.brief(origin.stack().place()));
-                    if (opaqueShapes.add(entry.shape())) {
-                        entries.add(entry);
-                    }
-                }
-            }
+            case ACKNOWLEDGEMENT -> senders.forEach(thread -> acknowledgements.put(thread.number, clock.now()));
+            case POLL -> senders.forEach(thread -> polls.put(thread.number, clock.now()));
+            case UNKNOWN -> addUnknown(entry);
             case TABLE, KEY, RECORD, REQUEST -> {
                 if (origin.step().isEmpty() && origin.stack().isOfMain()) {
                     opaque.add(effect.kind() + ", in a thread that may work for several operations");
                 }
                 if (effect.key().isEmpty() || keys.add(effect.kind() + " " + effect.key())) {
                     entries.add(entry);
+                    Stream.of(effect.kind(), effect.olderKind()).distinct()
+                            .forEach(kind -> byKind.computeIfAbsent(kind, _ -> new ArrayList<>()).add(entry));
                 }
+            }
+        }
+    }
+
+    private void addUnknown(Entry entry) {
+        OwnStack stack = entry.origin.stack();
+        if (stack.isOfMain()) {
+            (stack.isInLibrary() ? opaque : ownProtocols)
+                    .add(entry.effect.kind() + ", at " + Location.brief(stack.place()));
+            if (entry.origin.step().isPresent() && stack.isInLibrary() && opaqueShapes.add(entry.shape())) {
+                entries.add(entry);
             }
         }
     }
 
     List<Entry> entries() {
         return entries;
+    }
+
+    /** Returns the effects of a kind, as a plan spells it. */
+    List<Entry> entriesOf(String kind) {
+        return byKind.getOrDefault(kind, List.of());
+    }
+
+    /** Returns the shapes of all effects. */
+    Stream<String> shapes() {
+        return entries.isEmpty() ? Stream.empty()
+                : Stream.concat(Stream.of(WHOLE_MESSAGES), entries.stream().map(Entry::shape));
     }
 
     boolean hasEffectOfMainCode() {
@@ -90,8 +113,12 @@ final class EffectLog {
         return Optional.ofNullable(polls.get(thread.number));
     }
 
-    /** Returns the main code's statements and protocols that were not understood, and its effects that belong to no operation. */
+    /**
+     * Returns the main code's statements and protocols that were not understood, and its effects that belong to no operation. A protocol that the
+     * main code implements is listed only if there are effects to compare.
+     */
     List<String> opaque() {
-        return List.copyOf(opaque);
+        return Stream.concat(opaque.stream(), hasEffectOfMainCode() ? ownProtocols.stream() : Stream.empty()).distinct()
+                .toList();
     }
 }

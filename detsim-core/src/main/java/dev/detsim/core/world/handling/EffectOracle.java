@@ -10,7 +10,10 @@ import dev.detsim.core.world.handling.OperationTracker.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -27,7 +30,7 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
     }
 
     private Stream<Entry> entriesOf(Row row) {
-        return log.entries().stream().filter(entry -> entry.effect().kind().equals(row.kind()));
+        return log.entriesOf(row.kind()).stream();
     }
 
     /** Returns how many of the operation's effects of a kind are there. A retry in any thread can have made up for them. */
@@ -42,8 +45,10 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
 
     /** Returns the worst difference at this moment. */
     Optional<Difference> look() {
-        return lookForMissing().or(() -> rows.stream().filter(row -> repeats(row) > row.total() && !isUndone(row))
-                .map(row -> new Difference(HandlingOracle.TWICE, row, repeats(row))).findFirst());
+        Predicate<Entry> isUsual = usualEffects();
+        return lookForMissing().or(() -> rows.stream()
+                .map(row -> new Difference(HandlingOracle.TWICE, row, repeats(row, isUsual)))
+                .filter(found -> found.count > found.row.total() && !isUndone(found.row)).findFirst());
     }
 
     private Optional<Difference> lookForMissing() {
@@ -95,34 +100,57 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
 
     /** Returns the service's effects after the error that the run without it does not have. */
     private Stream<Entry> reactions() {
+        Predicate<Entry> isUsual = usualEffects();
+        Set<String> surplus = rows.stream().filter(row -> EffectLog.count(entriesOf(row)) > row.total()).map(Row::kind)
+                .collect(Collectors.toSet());
         return log.entries().stream().filter(entry -> {
             OwnStack stack = entry.origin().stack();
             boolean mayBeOfTest = !stack.own().isEmpty() || entry.effect().type() == SideEffect.Type.REQUEST;
             return entry.nanos() >= error.nanos && (entry.origin().step().isPresent() || !mayBeOfTest)
-                    && !verdicts.isUsual(entry.shape()) && !Expectations.isBestEffort(entry.effect());
+                    && (!isUsual.test(entry) || isReversal(entry) || (entry.has(SideEffect.Trait.UNREADABLE)
+                            && entry.has(SideEffect.Trait.REPEATABLE) && surplus.contains(entry.effect().kind())))
+                    && !Expectations.isBestEffort(entry.effect());
         });
+    }
+
+    /** Returns whether the operation changes a resource of its own in another way than usual, as when it puts a job back into its queue. */
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isReversal(Entry entry) {
+        var own = rows.stream().filter(row -> row.own() > 0 && entry.effect().hasResourceOf(row.kind())).toList();
+        return !own.isEmpty() && own.stream().noneMatch(row -> entry.effect().isOfKind(row.kind()))
+                && entry.origin().step().filter(step -> operations().anyMatch(each -> each == step.operation())).isPresent();
+    }
+
+    /**
+     * Returns a test for the effects that the run without the error has too. An older plan may have other shapes for them, so there the
+     * expected number of effects of each kind stand for that run.
+     */
+    private Predicate<Entry> usualEffects() {
+        if (verdicts.isUsual(EffectLog.WHOLE_MESSAGES)) {
+            return entry -> verdicts.isUsual(entry.shape());
+        }
+        Set<String> shapes = rows.stream().flatMap(row -> entriesOf(row).limit(row.total())).map(Entry::shape)
+                .collect(Collectors.toSet());
+        return entry -> entry.effect().type() == SideEffect.Type.UNKNOWN || shapes.contains(entry.shape())
+                || verdicts.isUsual(entry.shape());
     }
 
     /** A compensation, a dead letter and a note for a later retry all count. A counter of failures does not. */
     private boolean mayCompensate(Entry reaction) {
         return reaction.effect().type() != SideEffect.Type.KEY
-                || rows.stream().anyMatch(row -> row.own() > 0 && hasResourceOf(row, reaction));
-    }
-
-    private static boolean hasResourceOf(Row row, Entry entry) {
-        return row.kind().endsWith(" " + entry.effect().resource());
+                || rows.stream().anyMatch(row -> row.own() > 0 && reaction.effect().hasResourceOf(row.kind()));
     }
 
     /** Returns the number of effects of a kind that must not be repeated. */
-    private int repeats(Row row) {
+    private int repeats(Row row, Predicate<Entry> isUsual) {
         return EffectLog.count(entriesOf(row)
-                .filter(entry -> !entry.has(SideEffect.Trait.REPEATABLE) && verdicts.isUsual(entry.shape())));
+                .filter(entry -> !entry.has(SideEffect.Trait.REPEATABLE)).filter(isUsual));
     }
 
     private boolean isUndone(Row row) {
         boolean isRequest = entriesOf(row).anyMatch(entry -> entry.effect().type() == SideEffect.Type.REQUEST);
         return reactions().anyMatch(reaction -> isRequest ? reaction.effect().type() == SideEffect.Type.REQUEST
-                : hasResourceOf(row, reaction));
+                : reaction.effect().hasResourceOf(row.kind()));
     }
 
     /** Returns the description of a difference, followed by a table of the operation's effects. */

@@ -1,5 +1,7 @@
 package dev.detsim.core.world.handling;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.core.effect.SideEffect;
 import dev.detsim.core.plan.ExpectedEffects;
 import dev.detsim.core.plan.ExpectedEffects.Row;
@@ -9,12 +11,13 @@ import dev.detsim.core.world.handling.OperationTracker.Step;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Derives from the effects of a run without an error what a run with an error must show. Use it in real mode. */
@@ -26,10 +29,16 @@ final class Expectations {
     private final MainCode code;
     private final Map<String, List<Entry>> required = new LinkedHashMap<>();
     private final Map<Operation, List<Entry>> byOperation = new HashMap<>(); // never iterated
+    /** The position of each effect among those of its kind. Two equal effects can be committed at the same time. */
+    private final IdentityHashMap<Entry, Integer> positions = new IdentityHashMap<>(); // never iterated
 
     Expectations(MainCode code, List<Entry> entries) {
         this.code = code;
-        entries.forEach(entry -> required.computeIfAbsent(entry.effect().kind(), _ -> new ArrayList<>()).add(entry));
+        for (Entry entry : entries) {
+            List<Entry> ofKind = required.computeIfAbsent(entry.effect().kind(), _ -> new ArrayList<>());
+            positions.put(entry, ofKind.size());
+            ofKind.add(entry);
+        }
         required.values().removeIf(ofKind -> ofKind.stream().noneMatch(entry -> entry.origin().step().isPresent())
                 || ofKind.stream().anyMatch(this::isOptional));
         required.values().stream().flatMap(List::stream).filter(entry -> entry.origin().step().isPresent())
@@ -55,23 +64,19 @@ final class Expectations {
 
     /** Returns the expectation for an error at a step. */
     ExpectedEffects at(Optional<Step> step) {
-        List<Entry> own = step.map(this::effectsOf).orElse(List.of());
+        Map<String, List<Entry>> own = step.map(this::effectsOf).orElse(List.of()).stream()
+                .collect(Collectors.groupingBy(entry -> entry.effect().kind()));
         var rows = new ArrayList<Row>();
         required.forEach((kind, all) -> {
-            var ofOperation = own.stream().filter(entry -> entry.effect().kind().equals(kind)).toList();
+            var ofOperation = own.getOrDefault(kind, List.of());
             int count = EffectLog.count(ofOperation.stream());
-            int upToLast = ofOperation.stream().mapToInt(entry -> indexIn(all, entry) + 1).max().orElse(0);
+            int upToLast = ofOperation.stream().mapToInt(entry -> requireNonNull(positions.get(entry)) + 1).max().orElse(0);
             Entry shown = Stream.concat(ofOperation.stream(), all.stream())
                     .filter(entry -> entry.origin().step().isPresent()).findFirst().orElseThrow();
             rows.add(new Row(kind, EffectLog.count(all.stream().limit(upToLast)) - count, count,
                     EffectLog.count(all.stream()), placeOf(shown)));
         });
         return new ExpectedEffects(List.copyOf(rows));
-    }
-
-    @SuppressWarnings("ReferenceEquality") // Two equal effects can be committed at the same time.
-    private static int indexIn(List<Entry> entries, Entry wanted) {
-        return IntStream.range(0, entries.size()).filter(at -> entries.get(at) == wanted).findFirst().orElseThrow();
     }
 
     private List<Entry> effectsOf(Step step) {

@@ -26,6 +26,8 @@ final class OperationTracker {
     private final Map<Integer, Step> handedOver = new HashMap<>(); // never iterated
     /** The threads that have read a request, or have been woken by one that has. */
     private final BitSet servers = new BitSet();
+    /** The thread that has last woken the selector of a client's own thread. */
+    private final Map<Integer, SimThread> drivers = new HashMap<>(); // never iterated
     private long sequence;
     private boolean hasClients;
 
@@ -92,6 +94,16 @@ final class OperationTracker {
     /** Returns whether the main code has done that through a library, so that effects may follow. */
     boolean hasClients() {
         return hasClients;
+    }
+
+    /** Notes that a thread has woken the selector of a client's own thread, which then does its I/O. */
+    void drives(SimThread user, SimThread clientThread) {
+        drivers.put(clientThread.number, user);
+    }
+
+    /** Returns a thread that sends a request, and the thread that uses its client, if that is another one. */
+    List<SimThread> withDriver(SimThread sender) {
+        return Stream.concat(Stream.of(sender), Stream.ofNullable(drivers.get(sender.number))).toList();
     }
 
     /** Notes that a thread has read a request. */

@@ -3,6 +3,7 @@ package dev.detsim.postgres.events;
 import dev.detsim.core.effect.EffectDecoder;
 import dev.detsim.core.effect.EffectProtocol;
 import dev.detsim.core.effect.SideEffect;
+import dev.detsim.servers.common.PreparedTransactions;
 import dev.detsim.servers.common.SqlEffects;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -15,6 +16,8 @@ public final class PostgresEffects implements EffectProtocol {
     private static final Set<Integer> FIRST_CODES = Set.of(3, 1234);
     private static final byte[] NOTHING = {};
 
+    private final PreparedTransactions prepared = new PreparedTransactions();
+
     /** For the service loader. */
     public PostgresEffects() {
     }
@@ -24,12 +27,17 @@ public final class PostgresEffects implements EffectProtocol {
         var in = ByteBuffer.wrap(fromClient);
         boolean isPostgres = fromClient.length >= 2 * Integer.BYTES && in.getInt() == fromClient.length
                 && FIRST_CODES.contains((int) in.getShort());
-        return isPostgres ? Optional.of(new Decoder()) : Optional.empty();
+        return isPostgres ? Optional.of(new Decoder(new SqlEffects(prepared))) : Optional.empty();
     }
 
     private static final class Decoder implements EffectDecoder {
-        private final SqlEffects writes = new SqlEffects();
-        private final SessionLog log = new SessionLog(() -> writes);
+        private final SqlEffects writes;
+        private final SessionLog log;
+
+        Decoder(SqlEffects writes) {
+            this.writes = writes;
+            log = new SessionLog(writes);
+        }
 
         @Override
         public void fromClient(byte[] bytes, Consumer<SideEffect> effects) {

@@ -1,8 +1,14 @@
 package dev.detsim.postgres.events;
 
+import static java.util.Objects.requireNonNull;
+
+import dev.detsim.core.sql.ParsedSql;
+import dev.detsim.core.sql.SqlDialect;
 import dev.detsim.postgres.events.Messages.Message;
 import dev.detsim.servers.common.Event;
 import dev.detsim.servers.common.Overlaps;
+import dev.detsim.servers.common.SqlEffects;
+import dev.detsim.servers.common.SqlValue;
 import dev.detsim.servers.common.TransactionLog;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -11,6 +17,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +29,11 @@ public final class SessionLog {
     private static final int[] NONE = {};
 
     private final Supplier<TransactionLog> transactions;
+    private final Optional<SqlEffects> effects;
     private final Messages fromClient = new Messages();
     private final Messages fromServer = new Messages();
     // These maps are never iterated.
-    private final Map<String, String> sourcesByName = new HashMap<>();
+    private final Map<String, ParsedSql> sourcesByName = new HashMap<>();
     private final Map<String, int[]> parameterTypesByName = new HashMap<>();
     private final Map<String, int[]> columnTypesBySource = new HashMap<>();
     private final Map<String, List<String>> columnNamesBySource = new HashMap<>();
@@ -34,7 +42,7 @@ public final class SessionLog {
     private final List<Event> events = new ArrayList<>();
     private @Nullable TransactionLog transaction;
     private @Nullable Statement waiting;
-    private String lastParsed = "";
+    private ParsedSql lastParsed = ParsedSql.EMPTY;
     private int unansweredEncryptionRequests;
     private boolean hasStarted;
     private boolean isBroken;
@@ -50,11 +58,13 @@ public final class SessionLog {
 
     /** Creates the log of the session with this name. */
     public SessionLog(String session, Overlaps overlaps) {
-        this(() -> overlaps.begin(session));
+        transactions = () -> overlaps.begin(session);
+        effects = Optional.empty();
     }
 
-    SessionLog(Supplier<TransactionLog> transactions) {
-        this.transactions = transactions;
+    SessionLog(SqlEffects writes) {
+        transactions = () -> writes;
+        effects = Optional.of(writes);
     }
 
     /** Returns whether a message could not be decoded. */
@@ -101,12 +111,16 @@ public final class SessionLog {
 
     private void onRequest(Message message) {
         switch (message.type()) {
-            case 'Q' -> submit(new Request(new Statement(message.string(), List.of(), NONE), true));
+            case 'Q' -> submit(new Request(new Statement(new ParsedSql(message.string(), SqlDialect.POSTGRESQL)), true));
             case 'P' -> parse(message);
             case 'B' -> bind(message);
             case 'E' ->
-                submit(new Request(portals.getOrDefault(message.string(), new Statement("", List.of(), NONE)), false));
-            case 'S', 'F' -> pending.add(new Request(null, true));
+                submit(new Request(portals.getOrDefault(message.string(), new Statement(ParsedSql.EMPTY)), false));
+            case 'S' -> pending.add(new Request(null, true));
+            case 'F' -> {
+                effects.ifPresent(writes -> writes.submittedUnknown("a function call, as for a large object"));
+                pending.add(new Request(null, true));
+            }
             default -> {
                 // Passwords, COPY data and requests for descriptions are not shown.
             }
@@ -115,7 +129,7 @@ public final class SessionLog {
 
     private void parse(Message message) {
         String name = message.string();
-        lastParsed = message.string();
+        lastParsed = new ParsedSql(message.string(), SqlDialect.POSTGRESQL);
         int[] types = new int[message.count()];
         message.body().asIntBuffer().get(types);
         sourcesByName.put(name, lastParsed);
@@ -125,13 +139,14 @@ public final class SessionLog {
     private void bind(Message message) {
         String portal = message.string();
         String name = message.string();
-        List<String> parameters =
+        List<SqlValue> parameters =
                 Values.read(message, message.formats(), parameterTypesByName.getOrDefault(name, NONE));
-        portals.put(portal, new Statement(sourcesByName.getOrDefault(name, ""), parameters, message.formats()));
+        portals.put(portal, new Statement(sourcesByName.getOrDefault(name, ParsedSql.EMPTY), parameters, message.formats()));
     }
 
     private void submit(Request request) {
         pending.add(request);
+        effects.ifPresent(writes -> writes.submitted(requireNonNull(request.statement)));
         if (transaction == null) {
             transaction = transactions.get();
         }
@@ -145,7 +160,7 @@ public final class SessionLog {
         for (Message message = fromServer.next(true); message != null; message = fromServer.next(true)) {
             Statement current = pending.isEmpty() ? null : pending.getFirst().statement;
             if (message.type() == 'E') {
-                fail(current == null ? new Statement(pending.isEmpty() ? "" : lastParsed, List.of(), NONE) : current,
+                fail(current == null ? new Statement(pending.isEmpty() ? ParsedSql.EMPTY : lastParsed) : current,
                         message);
             } else if (message.type() == 'Z') {
                 ready(message.body().get() == 'I');
@@ -158,14 +173,14 @@ public final class SessionLog {
     private void onResult(Statement current, Message message) {
         if (message.type() == 'T') {
             var names = new ArrayList<String>();
-            columnTypesBySource.put(current.source, columnTypes(message, names));
-            columnNamesBySource.put(current.source, names);
+            columnTypesBySource.put(current.parsed.source(), columnTypes(message, names));
+            columnNamesBySource.put(current.parsed.source(), names);
         } else if (message.type() == 'D' && current.countRow()) {
             current.firstRow(Values.read(message, current.resultFormats,
-                    columnTypesBySource.getOrDefault(current.source, NONE)),
-                    columnNamesBySource.getOrDefault(current.source, List.of()));
+                    columnTypesBySource.getOrDefault(current.parsed.source(), NONE)),
+                    columnNamesBySource.getOrDefault(current.parsed.source(), List.of()));
         } else if ("CIs".indexOf(message.type()) >= 0) { // complete, empty or suspended
-            current.completed(message.type() == 'C' ? message.string() : "");
+            current.completed(message.type() == 'C' ? message.string() : "", false);
             if (!pending.getFirst().endsBatch) {
                 pending.removeFirst();
                 finish(current);
@@ -190,7 +205,7 @@ public final class SessionLog {
         for (byte field = error.body().get(); field != 0; field = error.body().get()) {
             fields.put((char) field, error.string());
         }
-        current.completed("ERROR " + fields.get('C') + ": " + fields.get('M'));
+        current.failed(String.valueOf(fields.get('C')), String.valueOf(fields.get('M')));
         while (!pending.isEmpty() && !pending.getFirst().endsBatch) {
             pending.removeFirst();
         }

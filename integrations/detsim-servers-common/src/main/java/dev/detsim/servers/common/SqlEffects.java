@@ -1,90 +1,151 @@
 package dev.detsim.servers.common;
 
 import dev.detsim.core.effect.SideEffect;
+import dev.detsim.core.sql.SqlCommand;
+import dev.detsim.core.sql.SqlWrite;
+import dev.detsim.core.sql.TransactionControl;
+import dev.detsim.servers.common.SqlStatement.Result;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Reports the writes of one session when their transaction commits. */
 public final class SqlEffects implements TransactionLog {
-    private static final Pattern LITERAL_OR_COMMENT = Pattern.compile("'[^']*+'|/\\*.*?\\*/");
-    /** An assignment such as {@code stock = stock - 1}. A version or a number of attempts may grow with each repeat. */
-    private static final Pattern RELATIVE = Pattern.compile(
-            "\\b(?!\\w*(?:version|attempt|tries|retry))(\\w++) ?= ?\\(?(?:\\w++\\.)?\\1 ?[-+*|]");
-    private static final Pattern UPSERT = Pattern.compile("\\bdo update\\b|\\bon duplicate key\\b");
-    /** The statements that can change rows without naming a table, and the functions that do not. */
-    private static final Pattern OPAQUE = Pattern.compile("(?:call|do|execute|copy \\S+.* from stdin|load)\\b.*"
-            + "|select (?:\\* from )?(?!pg_|\\w*val\\(|current_|last_|now|version|set_config|exists|cast|coalesce)"
-            + "[\\w.]++\\((?!.* from ).*");
-    private static final Pattern SAVEPOINT = Pattern.compile("(savepoint|rollback to(?: savepoint)?) (\\S+)");
+    private static final int MOST_ROWS = 1_000_000;
 
+    private final PreparedTransactions prepared;
     private final List<Runnable> uncommitted = new ArrayList<>();
-    /** The number of uncommitted writes at each savepoint. */
-    private final Map<String, Integer> savepoints = new HashMap<>(); // never iterated
+    private final List<Savepoint> savepoints = new ArrayList<>();
     private Consumer<SideEffect> effects = effect -> {};
     private boolean hasFailed;
 
-    /** Creates the observer of a session. */
-    public SqlEffects() {
+    /** A savepoint, with the number of uncommitted writes before it. */
+    private record Savepoint(String name, int writes) {
     }
 
-    /** Sets the consumer for the effects of the statements that finish from now on. */
+    /** Creates the observer of a session. */
+    public SqlEffects(PreparedTransactions prepared) {
+        this.prepared = prepared;
+    }
+
+    /** Sets the consumer for the effects of the statements that the client sends from now on. */
     public void reportTo(Consumer<SideEffect> consumer) {
         effects = consumer;
     }
 
+    /** Notes that the client has sent a statement. */
+    public void submitted(SqlStatement statement) {
+        statement.effects = effects;
+    }
+
+    /** Notes that the client has sent a request that is no SQL, and that may change rows. */
+    public void submittedUnknown(String description) {
+        effects.accept(SideEffect.unknown(description));
+    }
+
     @Override
     public void add(SqlStatement statement) {
-        String code = LITERAL_OR_COMMENT.matcher(statement.source.replaceAll("\\s+", " ")).replaceAll("")
-                .replaceAll("[\"`]", "").strip()
-                .toLowerCase(Locale.ROOT);
-        Matcher savepoint = SAVEPOINT.matcher(code);
         hasFailed = statement.outcome().startsWith("ERROR");
-        if (hasFailed) {
-            return;
+        for (Result result : statement.takeResults()) {
+            effectsOf(statement, result).forEach(effect -> uncommitted.add(() -> statement.effects.accept(effect)));
+            follow(result, statement.effects);
+            if (result.isCommitted()) {
+                commit();
+            }
         }
-        Consumer<SideEffect> consumer = effects;
-        effectsOf(statement, code).forEach(effect -> uncommitted.add(() -> consumer.accept(effect)));
-        if (savepoint.matches() && savepoint.group(1).equals("savepoint")) {
-            savepoints.put(savepoint.group(2), uncommitted.size());
-        } else if (statement.outcome().equals("ROLLBACK")) {
-            int kept = savepoint.matches() ? savepoints.getOrDefault(savepoint.group(2), 0) : 0;
-            uncommitted.subList(Math.min(kept, uncommitted.size()), uncommitted.size()).clear();
-        } else if (statement.outcome().equals("COMMIT")) {
-            end();
+        // A procedure or a block can commit some rows before it fails.
+        if (hasFailed) {
+            statement.currentCommand().unknown().forEach(part -> statement.effects.accept(unknown(part)));
         }
     }
 
-    private static List<SideEffect> effectsOf(SqlStatement statement, String code) {
-        List<MatchResult> writes = SqlStatement.WRITE.matcher(code).results().toList();
-        if (writes.isEmpty()) {
-            return statement.hasChangedRows() || OPAQUE.matcher(code).matches()
-                    ? List.of(SideEffect.unknown("the statement " + code.replaceFirst("(?<=.{60}).*|\\(.*", "")))
-                    : List.of();
+    private static SideEffect unknown(String part) {
+        return SideEffect.unknown("the statement " + part);
+    }
+
+    private static List<SideEffect> effectsOf(SqlStatement statement, Result result) {
+        SqlCommand command = result.command();
+        var found = new ArrayList<>(command.unknown().stream().map(SqlEffects::unknown).toList());
+        if (command.writes().isEmpty() && found.isEmpty() && result.changedRows() > 0) {
+            found.add(unknown(command.verb()));
         }
-        return writes.stream().filter(write -> statement.affectedRows() > 0).map(write -> {
-            String verb = code.substring(write.start(), write.start(1) - 1);
-            boolean addsRows = verb.equals("insert into") && !UPSERT.matcher(code).find();
-            return SideEffect.of(SideEffect.Type.TABLE, verb, write.group(1))
-                    .times((int) Math.min(statement.affectedRows(), 1_000_000)).withValues(statement.sql())
-                    .withIf(!addsRows && !RELATIVE.matcher(code).find(), SideEffect.Trait.REPEATABLE);
-        }).toList();
+        for (SqlWrite write : command.writes()) {
+            var effect = SideEffect.of(SideEffect.Type.TABLE, write.action(), write.table());
+            if (!write.isCounted()) {
+                found.add(SideEffect.unknown(effect.kind() + " in a WITH clause"));
+            } else if (result.affectedRows() > 0) {
+                found.add(effect.times((int) Math.min(result.affectedRows(), MOST_ROWS))
+                        .withValues(statement.wholeText(result))
+                        .withIf(write.repeat() != SqlWrite.Repeat.HARMFUL, SideEffect.Trait.REPEATABLE));
+                if (write.repeat() == SqlWrite.Repeat.UNKNOWN) {
+                    found.add(SideEffect.unknown("the repeat of " + effect.kind()));
+                }
+            }
+        }
+        return found;
+    }
+
+    private void follow(Result result, Consumer<SideEffect> consumer) {
+        TransactionControl control = result.command().control();
+        // PostgreSQL answers the commit or the preparation of a failed transaction with a rollback.
+        boolean isRefused = result.tag().equals("ROLLBACK");
+        switch (control.type()) {
+            case NONE -> {
+            }
+            case COMMIT -> {
+                if (!isRefused) {
+                    commit();
+                }
+                discard();
+            }
+            case PREPARE -> {
+                if (!isRefused) {
+                    prepared.add(control.name(), uncommitted);
+                }
+                discard();
+            }
+            case ROLLBACK -> discard();
+            case COMMIT_PREPARED -> prepared.remove(control.name()).ifPresentOrElse(writes -> writes.forEach(Runnable::run),
+                    () -> consumer.accept(SideEffect.unknown("the commit of an unknown prepared transaction")));
+            case ROLLBACK_PREPARED -> {
+                prepared.remove(control.name());
+                discard();
+            }
+            case SAVEPOINT -> savepoints.add(new Savepoint(control.name(), uncommitted.size()));
+            case RELEASE_SAVEPOINT -> returnTo(control.name()).ifPresent(own -> savepoints.remove(savepoints.size() - 1));
+            case ROLLBACK_TO_SAVEPOINT ->
+                uncommitted.subList(returnTo(control.name()).map(Savepoint::writes).orElse(0), uncommitted.size()).clear();
+        }
+    }
+
+    /** Drops the savepoints after the latest one with a name, and returns that one. */
+    private Optional<Savepoint> returnTo(String name) {
+        for (int last = savepoints.size() - 1; last >= 0; last--) {
+            if (savepoints.get(last).name.equals(name)) {
+                return Optional.of(savepoints.get(last));
+            }
+            savepoints.remove(last);
+        }
+        return Optional.empty();
+    }
+
+    private void commit() {
+        uncommitted.forEach(Runnable::run);
+        discard();
+    }
+
+    private void discard() {
+        uncommitted.clear();
+        savepoints.clear();
     }
 
     @Override
     public Optional<String> end() {
         if (!hasFailed) {
-            uncommitted.forEach(Runnable::run);
+            commit();
         }
-        uncommitted.clear();
-        savepoints.clear();
+        discard();
         return Optional.empty();
     }
 }

@@ -1,8 +1,13 @@
 package dev.detsim.servers.common;
 
+import dev.detsim.core.effect.SideEffect;
 import dev.detsim.core.secret.Secrets;
+import dev.detsim.core.sql.ParsedSql;
+import dev.detsim.core.sql.SqlCommand;
+import dev.detsim.core.sql.SqlWrite;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
@@ -13,37 +18,61 @@ public class SqlStatement {
     private static final int LONGEST_SQL = 2000;
     /** Frameworks list every column, which would push the table and the condition out of the report's line. */
     private static final Pattern MANY_COLUMNS =
-            Pattern.compile("(?i)^(select )(?:[\\w.\"`]+, ?){2,}[\\w.\"`]+( from )");
-    /** A verb, followed by its table as the first group. */
-    static final Pattern WRITE =
-            Pattern.compile(
-                    "(?i)\\b(?:insert into|replace into|merge into|delete from|(?<!for |do |key )update) ([\\w.\"`]+)");
-    private static final Pattern LOCKING = Pattern.compile("\\bfor (no key |key )?(update|share)\\b");
+            Pattern.compile("(?i)^(\\s*select )(?:[\\w.\"`]+, ?){2,}+[\\w.\"`]+( from )");
+    private static final Pattern SPACE = Pattern.compile("\\s+");
+    private static final Pattern COUNT = Pattern.compile("(INSERT 0|INSERT|REPLACE|UPDATE|DELETE|MERGE) \\d{1,18}");
 
+    /** Its whole text, without the values of parameters. */
+    public final ParsedSql parsed;
+    /** The consumer of its side effects, which belongs to the call that has sent it. */
+    Consumer<SideEffect> effects = effect -> {};
+
+    private final List<SqlValue> parameters;
     private final String sql;
+    private final List<Result> results = new ArrayList<>();
     private List<String> firstRow = List.of();
+    private int completedCommands;
     private long rows;
+    private long rowsOfEarlierCommands;
     private String outcome = "";
-    private long changedRows;
+    private boolean hasChangedRows;
 
-    /** The whole text, without the values of parameters. */
-    public final String source;
+    /** The result of one command that has succeeded. */
+    record Result(SqlCommand command, String tag, long changedRows, long returnedRows, boolean isCommitted) {
+        /** Returns the number of rows that a write has changed. Without a count in its tag, it has returned them. */
+        long affectedRows() {
+            return Math.max(changedRows, returnedRows);
+        }
+    }
 
-    /** Creates a statement with its whole text, and the line that shows it. */
-    public SqlStatement(String source, String sql) {
-        this.source = source;
+    /** Creates a statement that shows its beginning. A batch has the parameters of all of its rows. */
+    public SqlStatement(ParsedSql parsed, List<SqlValue> parameters) {
+        this(parsed, parameters, shortened(parsed, parameters));
+    }
+
+    /** Creates a statement with the line that shows it. */
+    public SqlStatement(ParsedSql parsed, List<SqlValue> parameters, String sql) {
+        this.parsed = parsed;
+        this.parameters = parameters;
         this.sql = sql;
     }
 
-    /** Returns the source of a statement as one short line. */
-    public static String shortened(String source) {
-        String line = source.substring(0, Math.min(source.length(), LONGEST_SQL)).strip().replaceAll("\\s+", " ");
-        return MANY_COLUMNS.matcher(line).replaceFirst("$1…$2");
+    /** Returns a statement as one short line. */
+    public static String shortened(ParsedSql parsed, List<SqlValue> parameters) {
+        return parsed.with(parameters.stream().map(SqlValue::shown).toList(), LONGEST_SQL,
+                part -> MANY_COLUMNS.matcher(SPACE.matcher(part).replaceAll(" ")).replaceFirst("$1…$2")).strip();
     }
 
-    /** Returns the text, without the result. */
+    /** Returns the shortened text, without the result. It is only for reports. */
     public String sql() {
         return sql;
+    }
+
+    /** Returns the whole text of a result's command, with the whole values of the parameters. */
+    String wholeText(Result result) {
+        var text = new StringBuilder(result.command().text());
+        parameters.forEach(parameter -> text.append(' ').append(parameter.whole()));
+        return text.toString();
     }
 
     /** Counts a row, and returns whether it is the first. */
@@ -52,29 +81,39 @@ public class SqlStatement {
     }
 
     /** Takes the values of the first row, and masks those whose column has a secret's name. */
-    public void firstRow(List<String> values, List<String> columns) {
+    public void firstRow(List<SqlValue> values, List<String> columns) {
         firstRow = IntStream.range(0, values.size())
                 .mapToObj(at -> at < columns.size()
-                        && Secrets.isSecret(columns.get(at), values.get(at).replaceAll("^'|'$", ""))
-                                ? Secrets.MASK : values.get(at))
+                        && Secrets.isSecret(columns.get(at), values.get(at).shown().replaceAll("^'|'$", ""))
+                                ? Secrets.MASK : values.get(at).shown())
                 .toList();
     }
 
-    /** Takes a command tag such as {@code UPDATE 1}, or an error. A simple query has a tag for each of its commands. */
-    public void completed(String tag) {
+    /** Returns the command whose result comes next, or that has failed. */
+    public SqlCommand currentCommand() {
+        return parsed.command(completedCommands);
+    }
+
+    /** Takes the tag of the current command, such as {@code UPDATE 1}, and whether the server says that no transaction is open after it. */
+    public void completed(String tag, boolean isCommitted) {
+        long changedRows = COUNT.matcher(tag).matches() ? Long.parseLong(tag.substring(tag.lastIndexOf(' ') + 1)) : 0;
+        results.add(new Result(currentCommand(), tag, changedRows, rows - rowsOfEarlierCommands, isCommitted));
+        completedCommands++;
+        rowsOfEarlierCommands = rows;
+        hasChangedRows |= changedRows > 0;
         outcome = tag;
-        if (tag.matches("(INSERT 0|INSERT|REPLACE|UPDATE|DELETE|MERGE) \\d{1,18}")) {
-            changedRows += Long.parseLong(tag.substring(tag.lastIndexOf(' ') + 1));
-        }
     }
 
-    /** Returns the number of rows that it has changed. A query can change rows too, and then returns them. */
-    long affectedRows() {
-        return Math.max(changedRows, rows);
+    /** Takes the error of the current command, which is the last that runs. */
+    public void failed(String code, String message) {
+        outcome = "ERROR " + code + ": " + message;
     }
 
-    boolean hasChangedRows() {
-        return changedRows > 0;
+    /** Returns and forgets the results so far. A statement whose rows are fetched in parts has one for each part. */
+    List<Result> takeResults() {
+        var taken = List.copyOf(results);
+        results.clear();
+        return taken;
     }
 
     /** Returns the last tag or error, or an empty string while the statement runs. */
@@ -82,20 +121,15 @@ public class SqlStatement {
         return outcome;
     }
 
-    /** Returns the tables that the statement has changed, as far as its text shows. */
+    /** Returns the tables that the statement has changed, without their schemas. */
     List<String> writtenTables() {
-        return !hasChangedRows() ? List.of()
-                : WRITE.matcher(lowercase()).results().map(write -> write.group(1)).toList();
+        return !hasChangedRows ? List.of() : parsed.writes().stream().map(SqlWrite::table)
+                .map(table -> table.substring(table.lastIndexOf('.') + 1)).toList();
     }
 
     /** Returns whether the statement reads a table without locking its rows. */
     boolean readsWithoutLock(String table) {
-        return lowercase().matches(".*\\bselect\\b.*(?<![\\w.])" + Pattern.quote(table) + "(?!\\w).*")
-                && !LOCKING.matcher(lowercase()).find();
-    }
-
-    private String lowercase() {
-        return sql.toLowerCase(Locale.ROOT);
+        return parsed.readsWithoutLock() && parsed.tables().contains(table);
     }
 
     /** Returns the first row, or else the outcome. */

@@ -3,7 +3,10 @@ package dev.detsim.servers.events;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.effect.ByteQueue;
+import dev.detsim.core.sql.ParsedSql;
+import dev.detsim.core.sql.SqlDialect;
 import dev.detsim.servers.common.SqlStatement;
+import dev.detsim.servers.common.SqlValue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,6 +29,7 @@ final class MySqlDecoder implements SessionDecoder {
 
     private static final int IN_TRANSACTION = 1;
     private static final int MORE_RESULTS = 8;
+    private static final int NO_BACKSLASH_ESCAPES = 512;
     private static final int DEADLOCK = 1213;
     private static final int PROGRESS_REPORT = 0xffff;
 
@@ -52,6 +56,7 @@ final class MySqlDecoder implements SessionDecoder {
     /** The handlers of the server's next packets. If there is none, a packet begins a result. */
     private final Deque<Consumer<MySqlPacket>> expected = new ArrayDeque<>();
     private long capabilities;
+    private SqlDialect dialect = SqlDialect.MYSQL;
     private boolean isLoggedIn;
     private boolean isInTransaction;
 
@@ -88,7 +93,7 @@ final class MySqlDecoder implements SessionDecoder {
             throw new UnsupportedOperationException(has(TLS)
                     ? "it uses TLS. To see its statements, add sslMode=DISABLED to the JDBC URL" : "it is compressed");
         }
-        submit(PING, new MySqlPrepared(""), List.of());
+        submit(PING, new MySqlPrepared(ParsedSql.EMPTY), List.of());
     }
 
     private void onCommand(int command, MySqlPacket packet) {
@@ -96,24 +101,31 @@ final class MySqlDecoder implements SessionDecoder {
             case QUERY -> {
                 if (has(QUERY_ATTRIBUTES)) {
                     int count = (int) packet.number();
-                    new MySqlPrepared("").readValues(packet.skip(1), count, true);
+                    new MySqlPrepared(ParsedSql.EMPTY).readValues(packet.skip(1), count, true);
                 }
-                submit(command, new MySqlPrepared(packet.rest()), List.of());
+                submit(command, parse(packet.rest()), List.of());
             }
             case PREPARE -> {
-                var source = new MySqlPrepared(packet.rest());
+                var source = parse(packet.rest());
                 prepared.put(LAST_PREPARED, source);
                 submit(command, source, List.of());
             }
             case EXECUTE -> onExecute(preparedOf(packet), packet);
-            case BULK_EXECUTE -> submit(command, preparedOf(packet), List.of());
-            case LONG_DATA -> preparedOf(packet).streamed.set((int) packet.fixed(2));
+            case BULK_EXECUTE -> {
+                MySqlPrepared source = preparedOf(packet);
+                submit(command, source, source.readBulk(packet));
+            }
+            case LONG_DATA -> preparedOf(packet).readStreamed(packet);
             case CLOSE -> prepared.remove(packet.in().getInt());
-            case INIT_DB, PING, RESET, SET_OPTION -> submit(command, new MySqlPrepared(""), List.of());
-            case RESET_CONNECTION -> submit(command, new MySqlPrepared(isInTransaction ? "ROLLBACK" : ""), List.of());
+            case INIT_DB, PING, RESET, SET_OPTION -> submit(command, new MySqlPrepared(ParsedSql.EMPTY), List.of());
+            case RESET_CONNECTION -> submit(command, parse(isInTransaction ? "ROLLBACK" : ""), List.of());
             case QUIT -> prepared.clear();
             default -> throw new UnsupportedOperationException("it uses the command " + command);
         }
+    }
+
+    private MySqlPrepared parse(String source) {
+        return new MySqlPrepared(new ParsedSql(source, dialect));
     }
 
     private MySqlPrepared preparedOf(MySqlPacket packet) {
@@ -129,7 +141,7 @@ final class MySqlDecoder implements SessionDecoder {
                 source.readValues(packet, hasCount ? (int) packet.number() : source.parameterCount, hasCount));
     }
 
-    private void submit(int command, MySqlPrepared source, List<String> parameters) {
+    private void submit(int command, MySqlPrepared source, List<SqlValue> parameters) {
         pending.add(new Request(command, source, source.with(parameters)));
         session.submitted(pending.getLast().statement);
     }
@@ -152,9 +164,8 @@ final class MySqlDecoder implements SessionDecoder {
     private void onError(MySqlPacket packet) {
         long code = packet.fixed(2);
         if (code != PROGRESS_REPORT) {
-            SqlStatement statement = pending.isEmpty() ? new SqlStatement("", "") : pending.removeFirst().statement;
-            statement.completed(
-                    "ERROR " + code + ": " + packet.rest().replaceFirst("^#.{5}", "").replaceAll("\\s+", " "));
+            SqlStatement statement = pending.isEmpty() ? new SqlStatement(ParsedSql.EMPTY, List.of()) : pending.removeFirst().statement;
+            statement.failed(Long.toString(code), packet.rest().replaceFirst("^#.{5}", "").replaceAll("\\s+", " "));
             expected.clear();
             isInTransaction &= code != DEADLOCK;
             session.finished(statement, isInTransaction);
@@ -222,8 +233,10 @@ final class MySqlDecoder implements SessionDecoder {
         }
         long status = packet.fixed(2);
         isInTransaction = (status & IN_TRANSACTION) != 0;
-        request.statement
-                .completed(hasResultSet ? SqlStatement.NO_ROWS : MySqlSession.outcome(request.statement, changedRows));
+        dialect = (status & NO_BACKSLASH_ESCAPES) == 0 ? SqlDialect.MYSQL : SqlDialect.MYSQL_WITHOUT_ESCAPES;
+        request.statement.completed(
+                hasResultSet ? SqlStatement.NO_ROWS : MySqlSession.outcome(request.statement, changedRows),
+                !isInTransaction);
         if ((status & MORE_RESULTS) == 0) {
             session.finished(pending.removeFirst().statement, isInTransaction);
         }

@@ -1,6 +1,10 @@
 package dev.detsim.servers.events;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.detsim.core.effect.ByteQueue;
+import dev.detsim.core.effect.WireText;
+import dev.detsim.servers.common.SqlValue;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -17,6 +21,7 @@ record MySqlPacket(ByteBuffer in) {
     static final int ERROR = 0xff;
     /** The bit of a parameter's type that marks an unsigned number. */
     static final int UNSIGNED = 0x8000;
+    static final SqlValue NULL_VALUE = SqlValue.of("NULL");
     private static final int COLUMN_NAME_POSITION = 5;
     private static final int MAX_LENGTH = 0xffffff;
 
@@ -59,24 +64,29 @@ record MySqlPacket(ByteBuffer in) {
     }
 
     /** Reads a value of a row in the text protocol. */
-    String string() {
+    SqlValue string() {
         boolean isNull = peek() == NULL;
-        long length = number();
-        return isNull ? "NULL" : Values.read(in, (int) length);
+        int length = (int) number();
+        if (isNull) {
+            return NULL_VALUE;
+        }
+        ByteBuffer value = in.slice(in.position(), length);
+        skip(length);
+        return new SqlValue(Values.shown(value), WireText.of(value));
     }
 
     /** Returns the fifth string of a column's definition, without consuming anything; empty if the definition has none. */
     String columnName() {
         var copy = new MySqlPacket(in.duplicate());
         try {
-            return Stream.generate(copy::string).limit(COLUMN_NAME_POSITION).toList().get(COLUMN_NAME_POSITION - 1);
+            return Stream.generate(copy::string).limit(COLUMN_NAME_POSITION).toList().get(COLUMN_NAME_POSITION - 1).shown();
         } catch (BufferUnderflowException | IndexOutOfBoundsException tooShort) {
             return "";
         }
     }
 
     String rest() {
-        return Values.text(in, in.remaining());
+        return UTF_8.decode(in).toString();
     }
 
     /** Reads the bitmap that marks the nulls among this many values. */
@@ -88,17 +98,20 @@ record MySqlPacket(ByteBuffer in) {
     }
 
     /** Reads a value in the binary protocol. The cases are the protocol's {@code MYSQL_TYPE} constants. */
-    String value(int type) {
+    SqlValue value(int type) {
         return switch (type & 0xff) {
-            case 1 -> integer(1, type);
-            case 2, 13 -> integer(2, type);
-            case 3, 9 -> integer(4, type);
-            case 8 -> integer(8, type);
-            case 4 -> Float.toString(in.getFloat());
-            case 5 -> Double.toString(in.getDouble());
-            case 7, 10, 12 -> timestamp((int) fixed(1));
+            case 1 -> SqlValue.of(integer(1, type));
+            case 2, 13 -> SqlValue.of(integer(2, type));
+            case 3, 9 -> SqlValue.of(integer(4, type));
+            case 8 -> SqlValue.of(integer(8, type));
+            case 4 -> SqlValue.of(Float.toString(in.getFloat()));
+            case 5 -> SqlValue.of(Double.toString(in.getDouble()));
+            case 7, 10, 12 -> SqlValue.of(timestamp((int) fixed(1)));
             case 0, 246 -> string();
-            default -> "'" + string() + "'";
+            default -> {
+                SqlValue text = string();
+                yield new SqlValue("'" + text.shown() + "'", text.whole());
+            }
         };
     }
 

@@ -18,14 +18,15 @@ final class MySqlSession {
         this.observer = observer;
     }
 
-    /** Returns the outcome of a statement without a result set. */
+    /** Returns the outcome of a statement's current command, which has no result set. */
     static String outcome(SqlStatement statement, long changedRows) {
-        String verb = statement.sql().replaceFirst("\\W.*", "").toUpperCase(Locale.ROOT);
+        String verb = statement.currentCommand().verb().toUpperCase(Locale.ROOT);
         return verb.matches("INSERT|UPDATE|DELETE|REPLACE") ? verb + " " + changedRows
                 : verb.matches("COMMIT|ROLLBACK") ? verb : "OK";
     }
 
     void submitted(SqlStatement statement) {
+        observer.submitted(statement);
         observer.message(statement.sql());
     }
 

@@ -1,6 +1,5 @@
 package dev.detsim.servers.events;
 
-import dev.detsim.core.effect.ByteQueue;
 import dev.detsim.core.secret.Secrets;
 import dev.detsim.servers.common.Event;
 import java.util.ArrayDeque;
@@ -18,8 +17,8 @@ final class RespDecoder implements SessionDecoder {
                     + "|CLUSTER (NODES|SLOTS|SHARDS)|SENTINEL (?!FAILOVER|SET|MONITOR|REMOVE).*|\\w+ __SENTINEL__:HELLO");
 
     private final Observer observer;
-    private final ByteQueue requests = new ByteQueue();
-    private final ByteQueue replies = new ByteQueue();
+    private final RespReader requests = new RespReader(this::onCommand);
+    private final RespReader replies = new RespReader(this::onReply);
     private final Deque<Command> pending = new ArrayDeque<>();
     private boolean isSubscribed;
 
@@ -37,22 +36,20 @@ final class RespDecoder implements SessionDecoder {
     @Override
     public void fromClient(byte[] bytes) {
         requests.add(bytes);
-        for (RespValue value = RespValue.poll(requests); value != null; value = RespValue.poll(requests)) {
-            if (start(value).matches("(P?SYNC|MONITOR) .*|CLIENT REPLY")) {
-                throw new UnsupportedOperationException("it is a stream after " + value.word(0));
-            }
-            pending.add(new Command(value));
-            observer.message(pending.getLast().toString());
+    }
+
+    private void onCommand(RespValue command) {
+        if (start(command).matches("(P?SYNC|MONITOR) .*|CLIENT REPLY")) {
+            throw new UnsupportedOperationException("it is a stream after " + command.word(0));
         }
+        pending.add(new Command(command));
+        observer.submitted(command);
+        observer.message(pending.getLast().toString());
     }
 
     @Override
     public void fromServer(byte[] bytes) {
         replies.add(bytes);
-        for (RespValue value = RespValue.poll(replies); value != null; value = RespValue.poll(replies)) {
-            observer.message(shown(value, pending.peekFirst()));
-            onReply(value);
-        }
     }
 
     /** The last word of a command such as {@code GET api_key} names its reply. */
@@ -66,6 +63,7 @@ final class RespDecoder implements SessionDecoder {
     /** A subscription has one reply for each channel. Only the first counts as its answer. */
     private void onReply(RespValue reply) {
         Command command = pending.peekFirst();
+        observer.message(shown(reply, command));
         boolean isSubscription = reply.word(0).matches("[PS]?(UN)?SUBSCRIBE");
         boolean confirms = isSubscription && command != null && start(reply).startsWith(start(command.value));
         boolean isPushed =
@@ -75,7 +73,7 @@ final class RespDecoder implements SessionDecoder {
         }
         if (command != null && (confirms || !isPushed)) {
             pending.removeFirst();
-            observer.answered(command.value, reply);
+            observer.answered(reply);
             // Clients expect an error for SETINFO from a server before version 7.2.
             boolean hasFailed = reply.type() == '-' && !command.value.word(1).equals("SETINFO");
             if (hasFailed || !ROUTINE.matcher(start(command.value)).matches()) {
