@@ -13,9 +13,9 @@ import net.jqwik.api.Property;
 import net.jqwik.api.constraints.Size;
 
 class EffectProtocolsTest {
-    private static final String CREATED = "HTTP/1.1 201 Created\r\nContent-Length: 0\r\n\r\n";
+    static final String CREATED = "HTTP/1.1 201 Created\r\nContent-Length: 0\r\n\r\n";
 
-    private static List<SideEffect> effectsOf(Random random, String... turns) {
+    static List<SideEffect> effectsOf(Random random, String... turns) {
         var effects = new ArrayList<SideEffect>();
         var connection = new EffectProtocols(() -> effects::add).open("stub");
         for (int turn = 0; turn < turns.length; turn++) {
@@ -28,7 +28,7 @@ class EffectProtocolsTest {
         return effects;
     }
 
-    private static String request(String line, String headers, String body) {
+    static String request(String line, String headers, String body) {
         return line + " HTTP/1.1\r\n" + headers + "Content-Length: " + body.length() + "\r\n\r\n" + body;
     }
 

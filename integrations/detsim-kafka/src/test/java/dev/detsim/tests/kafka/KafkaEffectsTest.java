@@ -1,6 +1,7 @@
 package dev.detsim.tests.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.effect.EffectDecoder;
@@ -9,8 +10,12 @@ import dev.detsim.net.protocol.KafkaEffects;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
+import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
 import org.apache.kafka.common.message.EndTxnRequestData;
 import org.apache.kafka.common.message.EndTxnResponseData;
@@ -38,6 +43,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.RequestHeader;
 import org.apache.kafka.common.requests.RequestUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Kafka's own serializers write the messages, in every version that its clients can use. */
 class KafkaEffectsTest {
@@ -80,9 +87,13 @@ class KafkaEffectsTest {
 
     /** The broker accepts the second of two partitions. */
     private void produce(int version, String transaction) {
-        var records = MemoryRecords.withIdempotentRecords(Compression.NONE, 3, (short) 0, 10,
-                new SimpleRecord("paid 1".getBytes(UTF_8)),
-                new SimpleRecord("key".getBytes(UTF_8), "lost".getBytes(UTF_8)));
+        produce(version, transaction,
+                MemoryRecords.withIdempotentRecords(Compression.NONE, 3, (short) 0, 10,
+                        new SimpleRecord("paid 1".getBytes(UTF_8)),
+                        new SimpleRecord("key".getBytes(UTF_8), "lost".getBytes(UTF_8))));
+    }
+
+    private void produce(int version, String transaction, MemoryRecords records) {
         var request = new ProduceRequestData().setAcks((short) -1).setTransactionalId(transaction);
         request.topicData().add(new TopicProduceData().setName("orders").setTopicId(TOPIC).setPartitionData(List.of(
                 new PartitionProduceData().setRecords(records),
@@ -111,6 +122,37 @@ class KafkaEffectsTest {
                                 "record for orders: lost, orders 1 3 0 11");
             }
         }
+    }
+
+    /** The values have short and long repeats, and parts that cannot be compressed. The largest fill several blocks. */
+    @ParameterizedTest
+    @ValueSource(strings = {"none", "gzip", "snappy", "lz4"})
+    void theValuesAndHeadersOfACompressedBatchAreRead(String codec) {
+        var random = new Random(1);
+        for (int words : List.of(1, 30, 3000)) {
+            effects.clear();
+            String text = Stream.generate(() -> random.ints(1 + random.nextInt(80), 'a', 'z')
+                    .mapToObj(Character::toString).collect(joining()).repeat(words == 30 ? 9 : 1 + random.nextInt(8) / 7))
+                    .limit(words).collect(joining(" "));
+            var record = new SimpleRecord(0, new byte[0], text.getBytes(UTF_8),
+                    new Header[] {new RecordHeader("type", "CANCELLED".getBytes(UTF_8))});
+            produce(9, "", MemoryRecords.withRecords(Compression.of(codec).build(), record, record));
+            assertThat(effects).map(SideEffect::words).hasSize(2).containsOnly(text + " type CANCELLED");
+        }
+    }
+
+    @Test
+    void whatIsNotUnderstoodIsAGap() {
+        produce(9, "", MemoryRecords.withRecords(Compression.zstd().build(), new SimpleRecord(new byte[1])));
+        for (ApiKeys api : ApiKeys.values()) {
+            if (api.name().matches("(CREATE|DELETE)_TOPICS|SHARE_ACKNOWLEDGE|LIST_OFFSETS|.*HEARTBEAT")
+                    && !api.clusterAction) {
+                decoder.fromClient(request(api, api.latestVersion(), api.messageType.newRequest()), effects::add);
+            }
+        }
+        assertThat(effects).map(effect -> effect.kind() + " " + effect.traits()).containsExactly(
+                "record for orders [REPEATABLE, UNREADABLE]", "the compressed values of a record for orders []",
+                "Kafka request 19 []", "Kafka request 20 []", "Kafka request 79 []");
     }
 
     @Test

@@ -19,6 +19,9 @@ class RecordEffectsTest {
         assertThat(reports.remove("skipsARecord"))
                 .contains("the consumer commits its offset, but an effect never comes");
         assertThat(reports.remove("stopsForGood")).contains("the consumer polls no more");
-        assertThat(reports).isEqualTo(Map.of("waits", "", "sendsInATransaction", "", "sendsADeadLetter", ""));
+        assertThat(reports.remove("skipsARecordInTheBackground")).contains("the consumer commits its offset");
+        assertThat(reports.remove("stopsForGoodInTheBackground")).contains("the consumer polls no more");
+        assertThat(reports).isEqualTo(Map.of("waits", "", "sendsInATransaction", "", "sendsADeadLetter", "",
+                "sendsADeadLetterInTheBackground", ""));
     }
 }

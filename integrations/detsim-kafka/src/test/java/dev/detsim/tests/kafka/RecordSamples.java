@@ -80,17 +80,37 @@ final class RecordSamples {
         consumeOne(sim, OnError.DEAD_LETTER);
     }
 
+    @Simulation
+    void skipsARecordInTheBackground(Sim sim) throws Exception {
+        consumeOne(sim, OnError.SKIP, "consumer");
+    }
+
+    @Simulation
+    void stopsForGoodInTheBackground(Sim sim) throws Exception {
+        consumeOne(sim, OnError.STOP, "consumer");
+    }
+
+    @Simulation
+    void sendsADeadLetterInTheBackground(Sim sim) throws Exception {
+        consumeOne(sim, OnError.DEAD_LETTER, "consumer");
+    }
+
     private static void consumeOne(Sim sim, OnError onError) throws Exception {
+        consumeOne(sim, onError, "classic");
+    }
+
+    /** With the protocol {@code consumer}, a thread of the client fetches and commits. */
+    private static void consumeOne(Sim sim, OnError onError, String protocol) throws Exception {
         Kafka kafka = Kafka.start(sim, "kafka");
         var service = service(kafka, Map.of());
         service.producer().send(new ProducerRecord<>("orders", "7")).get();
-        Thread.ofPlatform().daemon().start(() -> consume(kafka, service, onError));
+        Thread.ofPlatform().daemon().start(() -> consume(kafka, service, onError, protocol));
         Thread.sleep(Duration.ofSeconds(2));
     }
 
-    private static void consume(Kafka kafka, RecordPrograms service, OnError onError) {
+    private static void consume(Kafka kafka, RecordPrograms service, OnError onError, String protocol) {
         var consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", kafka.bootstrapServers(), "group.id", "shop",
-                "auto.offset.reset", "earliest", "enable.auto.commit", "false"), new StringDeserializer(),
+                "auto.offset.reset", "earliest", "enable.auto.commit", "false", "group.protocol", protocol), new StringDeserializer(),
                 new StringDeserializer());
         consumer.assign(List.of(new TopicPartition("orders", 0)));
         while (true) {

@@ -1,6 +1,8 @@
 package dev.detsim.tests.postgres;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.Sim;
 import dev.detsim.core.effect.EffectDecoder;
@@ -19,6 +21,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
@@ -32,6 +35,8 @@ class CommittedWritesTest {
             "insert into t values (?, 0) on conflict do nothing", "INSERT INTO \"t\" VALUES (?, 0) RETURNING id",
             "update t set n = n + 1 where id <= ?", "/* delete from u */ delete from t where id = ?",
             "with gone as (delete from t where id > ? returning id) select id from gone",
+            "with gone as (delete from t where id = ? returning id) insert into deferred select id from gone",
+            "-- delete from u\nupdate only t a set n = 0 where id < ? returning id",
             "select 'update u set' from t where id = ? for update", "insert into deferred values (?), (1)");
 
     private final List<SideEffect> effects = new ArrayList<>();
@@ -86,6 +91,46 @@ class CommittedWritesTest {
                 "the statement select f []");
     }
 
+    @Simulation(seeds = 1, races = "off")
+    void onlyTheSecondPhaseCommits(Sim sim) throws Exception {
+        Postgres db = Postgres.start(sim, "db", Map.of("max_prepared_transactions", "3"));
+        Sql.run(db, "create table t (note text)");
+        try (var connection = connectThroughProxy(db)) {
+            for (String id : List.of("undone", "open", "done")) {
+                Sql.run(connection, "begin; insert into t values (?); prepare transaction '" + id + "'", id);
+            }
+            assertThat(effects).isEmpty();
+            Sql.run(connection, "rollback prepared 'undone'");
+            Sql.run(connection, "commit prepared 'done'");
+        }
+        assertThat(effects).map(SideEffect::words).containsExactly("insert into t values done");
+    }
+
+    @Simulation(seeds = 1, races = "off")
+    void eachCommandOfASimpleQueryHasItsOwnResult(Sim sim) throws Exception {
+        Postgres db = Postgres.start(sim, "db");
+        Sql.run(db, "create table t (n int); create table u (n int)");
+        try (var connection = connectThroughProxy(db, "preferQueryMode=simple")) {
+            assertThatThrownBy(() -> connection.createStatement().execute("begin; insert into t values (1), (2);"
+                    + " select * from t; insert into u values (1); commit; delete from t; select 1 / 0"))
+                    .isInstanceOf(SQLException.class);
+        }
+        assertThat(effects).map(effect -> effect.count() + " " + effect.kind()).containsExactly("2 insert into t",
+                "1 insert into u");
+    }
+
+    @Simulation(seeds = 1, races = "off")
+    void theWholeOfEachParameterCounts(Sim sim) throws Exception {
+        Postgres db = Postgres.start(sim, "db");
+        Sql.run(db, "create table t (a text, b bytea, c bigint)");
+        try (var connection = connectThroughProxy(db)) {
+            String filler = "1".repeat(100);
+            Sql.run(connection, "insert into t values (?, ?, ?)", filler + " FAILED", (filler + " LOST").getBytes(UTF_8),
+                    0x4141414141414141L);
+        }
+        assertThat(effects).map(SideEffect::words).containsExactly("insert into t values FAILED LOST");
+    }
+
     private static void step(Connection connection, Random random) {
         try {
             switch (random.nextInt(12)) {
@@ -101,7 +146,7 @@ class CommittedWritesTest {
         }
     }
 
-    private Connection connectThroughProxy(Postgres db) throws IOException, SQLException {
+    private Connection connectThroughProxy(Postgres db, String... options) throws IOException, SQLException {
         var listener = new ServerSocket(PROXY_PORT);
         var _ = Sql.inBackground(() -> {
             Socket client = listener.accept();
@@ -109,7 +154,8 @@ class CommittedWritesTest {
             var _ = Sql.inBackground(() -> copy(client, server, true));
             return copy(server, client, false);
         });
-        return DriverManager.getConnection(db.jdbcUrl().replaceFirst("//[^/]+", "//localhost:" + PROXY_PORT), db.user(),
+        String url = db.jdbcUrl().replaceFirst("//[^/]+", "//localhost:" + PROXY_PORT);
+        return DriverManager.getConnection(url + (url.contains("?") ? "&" : "?") + String.join("&", options), db.user(),
                 db.password());
     }
 

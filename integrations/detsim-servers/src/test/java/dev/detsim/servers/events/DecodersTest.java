@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.constraints.Size;
 
 /** The events of a connection do not depend on how TCP splits its bytes. */
 class DecodersTest {
@@ -25,7 +26,7 @@ class DecodersTest {
         }
     }
 
-    private static String command(String... words) {
+    static String command(String... words) {
         return Stream.of(words).map(word -> "$" + word.length() + "\r\n" + word + "\r\n")
                 .collect(Collectors.joining("", "*" + words.length + "\r\n", ""));
     }
@@ -50,6 +51,15 @@ class DecodersTest {
         assertThat(events).containsExactly("SET k <3 bytes> -> OK", "receives [invalidate]", "HGETALL h -> [f nil]",
                 "LPOP l 2 -> [message x]", "SUBSCRIBE a b -> [subscribe a 1]", "receives [message a hi]",
                 "GET k -> ERR subscribed");
+    }
+
+    @Property(seed = "2", tries = 200)
+    void respKeepsTheWholeOfEachArgument(@ForAll Random random, @ForAll @Size(min = 1) List<byte[]> arguments) {
+        String[] words = arguments.stream().map(bytes -> new String(bytes, ISO_8859_1)).toArray(String[]::new);
+        var values = new ArrayList<RespValue>();
+        feed(random, command(words).repeat(2), new RespReader(values::add)::add);
+        assertThat(values).hasSize(2).allSatisfy(value -> assertThat(value.items())
+                .map(item -> ISO_8859_1.decode(item.bytes()).toString()).containsExactly(words));
     }
 
     @Property(seed = "1", tries = 20)

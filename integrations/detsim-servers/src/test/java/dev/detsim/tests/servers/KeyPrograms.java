@@ -1,5 +1,7 @@
 package dev.detsim.tests.servers;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.params.SetParams;
@@ -33,6 +35,23 @@ record KeyPrograms(Jedis redis) {
             redis.set("order:7", "queued");
         } catch (JedisException e) {
             e.printStackTrace();
+        }
+    }
+
+    void losesAJob() {
+        redis.set("done:" + redis.lpop("jobs"), "yes");
+    }
+
+    /** It returns the job with the same command that has queued it. */
+    void putsAJobBack(Jedis other, String queue) {
+        try {
+            losesAJob();
+        } catch (JedisException e) {
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(3));
+            if (other.llen("jobs") == 0) {
+                other.rpush(queue, "7");
+            }
+            throw e;
         }
     }
 
