@@ -88,7 +88,8 @@ final class Assignments {
                 at = value.after(at) - 1;
             } else if (token.is("(") || token.is("[") || token.is("case")) {
                 enclosing.push(group);
-                group = new Group(token.is("case") ? "case" : value.get(at - 1).isName() ? value.get(at - 1).text() : "");
+                group = new Group(
+                        token.is("case") ? "case" : value.get(at - 1).isName() ? value.get(at - 1).text() : "");
             } else if (!enclosing.isEmpty()
                     && (token.is(")") || token.is("]") || (token.is("end") && group.function.equals("case")))) {
                 endGroup();

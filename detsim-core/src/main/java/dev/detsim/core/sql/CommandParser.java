@@ -9,11 +9,13 @@ final class CommandParser {
     static final Set<String> QUERIES = Set.of("select", "values", "table");
     /** The commands that control a session, a transaction or a cursor, or that describe or maintain the schema. */
     private static final Set<String> WITHOUT_ROWS = Set.of("begin", "start", "commit", "end", "rollback", "abort",
-            "savepoint", "release", "prepare", "xa", "lock", "unlock", "reset", "discard", "deallocate", "use", "listen",
+            "savepoint", "release", "prepare", "xa", "lock", "unlock", "reset", "discard", "deallocate", "use",
+            "listen",
             "unlisten", "fetch", "move", "close", "show", "describe", "desc", "alter", "comment", "grant", "revoke",
             "vacuum", "reindex", "checkpoint", "flush");
     /** The commands whose second word is a name or a keyword, and never a value. */
-    private static final Set<String> WITH_NAME = Set.of("call", "execute", "copy", "truncate", "drop", "load", "notify");
+    private static final Set<String> WITH_NAME =
+            Set.of("call", "execute", "copy", "truncate", "drop", "load", "notify");
 
     private final List<SqlWrite> writes = new ArrayList<>();
     private final List<String> unknown = new ArrayList<>();
@@ -37,7 +39,8 @@ final class CommandParser {
             parser.read(main, true);
         }
         String text = source.substring(command.get(0).start(), command.get(command.size() - 1).end());
-        return new SqlCommand(text, verbOf(main), List.copyOf(parser.writes), parser.unknown.stream().distinct().toList(),
+        return new SqlCommand(text, verbOf(main), List.copyOf(parser.writes),
+                parser.unknown.stream().distinct().toList(),
                 TransactionControl.of(main, dialect));
     }
 
@@ -90,7 +93,8 @@ final class CommandParser {
             case "values", "table", "declare" -> true;
             case "set" -> !statement.get(1).is("statement"); // MariaDB's prefix of any other statement
             case "begin" -> !statement.has("atomic");
-            case "create" -> !statement.slice(0, statement.find("as", "(")).has("table") || !statement.has("select", "as");
+            case "create" ->
+                !statement.slice(0, statement.find("as", "(")).has("table") || !statement.has("select", "as");
             case "copy" -> statement.has("to") && !hasWrite(statement);
             case "explain" -> statement.stream().noneMatch(token -> token.is("analyze")) || !hasWrite(statement);
             case "analyze" -> !hasWrite(statement);

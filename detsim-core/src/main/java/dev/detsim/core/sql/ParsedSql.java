@@ -71,7 +71,8 @@ public final class ParsedSql {
     /** Returns whether it has a query at any depth, and no clause such as {@code FOR UPDATE}. */
     public boolean readsWithoutLock() {
         return tokens.stream().anyMatch(token -> token.is("select")) && IntStream.range(0, tokens.size())
-                .noneMatch(at -> (tokens.get(at).is("for") || tokens.get(at).is("in")) && tokens.get(at + 1).isIn(LOCKS));
+                .noneMatch(
+                        at -> (tokens.get(at).is("for") || tokens.get(at).is("in")) && tokens.get(at + 1).isIn(LOCKS));
     }
 
     /** Returns whether it has a bracket, as the call of a function does. */

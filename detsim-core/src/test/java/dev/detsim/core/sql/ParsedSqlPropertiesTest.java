@@ -15,9 +15,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ParsedSqlPropertiesTest {
     @Provide
     Arbitrary<String> fragments() {
-        return Arbitraries.of(("with t as ( ) [ ] , ; . select from into join insert update delete merge set = n + case when"
-                + " then end on duplicate key using xa commit rollback to create function begin ' \" ` \\ $$ $1 ? /* */"
-                + " /*! -- # \n e 1 é").split(" ")).list().ofMaxSize(30).map(words -> String.join(" ", words));
+        return Arbitraries
+                .of(("with t as ( ) [ ] , ; . select from into join insert update delete merge set = n + case when"
+                        + " then end on duplicate key using xa commit rollback to create function begin ' \" ` \\ $$ $1 ? /* */"
+                        + " /*! -- # \n e 1 é").split(" "))
+                .list().ofMaxSize(30).map(words -> String.join(" ", words));
     }
 
     @Property(seed = "1", tries = 3000)

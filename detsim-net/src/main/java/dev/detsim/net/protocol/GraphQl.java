@@ -79,7 +79,8 @@ final class GraphQl {
     /** Returns the operation of a document that has this name, or the worst one if the name is empty. */
     static Operation ofDocument(String document, String name) {
         List<String> tokens =
-                TOKEN.matcher(document).results().map(MatchResult::group).filter(token -> !token.startsWith("#")).toList();
+                TOKEN.matcher(document).results().map(MatchResult::group).filter(token -> !token.startsWith("#"))
+                        .toList();
         boolean mutates = false;
         int start = 0;
         for (int at = 0, depth = 0; at < tokens.size(); at++) {
@@ -89,10 +90,12 @@ final class GraphQl {
             }
             depth += token.equals("{") || token.equals("(") ? 1 : token.equals("}") || token.equals(")") ? -1 : 0;
             if (depth == 0 && token.equals("}")) {
-                mutates |= tokens.get(start).equals("mutation") && (name.isEmpty() || tokens.get(start + 1).equals(name));
+                mutates |=
+                        tokens.get(start).equals("mutation") && (name.isEmpty() || tokens.get(start + 1).equals(name));
                 start = at + 1;
             }
         }
-        return tokens.isEmpty() || start < tokens.size() ? Operation.NONE : mutates ? Operation.MUTATION : Operation.QUERY;
+        return tokens.isEmpty() || start < tokens.size() ? Operation.NONE
+                : mutates ? Operation.MUTATION : Operation.QUERY;
     }
 }

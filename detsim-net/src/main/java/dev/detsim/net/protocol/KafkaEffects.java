@@ -28,8 +28,9 @@ public final class KafkaEffects implements EffectProtocol {
             new Versions(9, 13), OFFSET_COMMIT, new Versions(8, 10), INIT_PRODUCER_ID, new Versions(2, 6), END_TXN,
             new Versions(3, 5), TXN_OFFSET_COMMIT, new Versions(3, 6));
     /** The other requests that change no data: they read, log in, send metrics, or keep a client in its group or transaction. */
-    private static final Set<Integer> WITHOUT_EFFECT = Set.of(2, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 23, 24, 25, 29, 32,
-            35, 36, 41, 46, 48, 50, 55, 60, 61, 65, 66, 68, 69, 71, 72, 74, 75, 76, 77, 88, 89, 90);
+    private static final Set<Integer> WITHOUT_EFFECT =
+            Set.of(2, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 23, 24, 25, 29, 32,
+                    35, 36, 41, 46, 48, 50, 55, 60, 61, 65, 66, 68, 69, 71, 72, 74, 75, 76, 77, 88, 89, 90);
     private static final SideEffect ACKNOWLEDGEMENT = SideEffect.of(SideEffect.Type.ACKNOWLEDGEMENT, "", "");
 
     // These maps are never iterated.

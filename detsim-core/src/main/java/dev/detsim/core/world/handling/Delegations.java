@@ -24,8 +24,6 @@ final class Delegations {
     private final BitSet ofProject = new BitSet();
     /** The threads that a framework has woken since they got their origin, so that they may work for that framework. */
     private final BitSet shared = new BitSet();
-    /** The threads that no other has woken since their start. A client that starts its thread has no request for it yet. */
-    private final BitSet onlyStarted = new BitSet();
 
     /** The project's thread and stack that have handed work to a library. */
     record Origin(SimThread thread, OwnStack stack, Optional<OperationTracker.Step> step) {
@@ -41,13 +39,11 @@ final class Delegations {
     void starts(SimThread running, OwnStack stack, SimThread started) {
         handOver(new Origin(running, stack, operations.at(running, stack)), started, starters);
         wakes(running, stack, started);
-        onlyStarted.set(started.number);
     }
 
     /** Notes that the running thread wakes another one. */
     void wakes(SimThread running, OwnStack stack, SimThread woken) {
         lastSignals.put(woken.number, running);
-        onlyStarted.clear(woken.number);
         if (stack.isAtOwnSocket() && !ofProject.get(woken.number)) {
             operations.drives(running, woken);
         }
@@ -61,19 +57,30 @@ final class Delegations {
     /** Notes that a thread waits. It may have handed work to a library's thread that was runnable already, and so needed no wakeup. */
     void blocks(SimThread blocked) {
         var runnable = threads.list().stream().filter(other -> other.state.isReady() && other.process == blocked.process
-                && !ofProject.get(other.number) && (onlyStarted.get(other.number) || !hasMainWorkFrom(other, blocked)))
-                .toList();
-        OwnStack stack = runnable.isEmpty() ? null : code.of(blocked);
-        if (stack != null && !stack.own().isEmpty() && !stack.isAtOwnSocket()) {
+                && !ofProject.get(other.number) && (isOnlyStarted(other) || !hasMainWorkFrom(other, blocked))).toList();
+        if (runnable.isEmpty()) {
+            return;
+        }
+        OwnStack stack = code.of(blocked);
+        if (stack.own().isEmpty()) {
+            if (wakers.originOf(blocked).filter(origin -> origin.stack.isOfMain()).isPresent()) {
+                runnable.stream().filter(this::isOnlyStarted).forEach(other -> wakers.passOn(blocked, other));
+            }
+        } else if (!stack.isAtOwnSocket()) {
             var origin = new Origin(blocked, stack, operations.at(blocked, stack));
             boolean waitsForClient = stack.isOfMain() && stack.isInLibrary();
             runnable.stream().filter(other -> waitsForClient || !hasMainWorkFrom(other, blocked)).forEach(other -> {
                 wakers.assign(other, origin);
                 shared.clear(other.number);
-                onlyStarted.clear(other.number);
                 lastSignals.put(other.number, blocked);
             });
         }
+    }
+
+    /** Returns whether the main code has started a thread, and nothing else has handed it work since. A new client's thread has no request yet. */
+    private boolean isOnlyStarted(SimThread worker) {
+        Optional<OperationTracker.Step> start = starters.originOf(worker).flatMap(Origin::step);
+        return start.isPresent() && start.equals(wakers.originOf(worker).flatMap(Origin::step));
     }
 
     @SuppressWarnings("ReferenceEquality")

@@ -118,7 +118,8 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
     private boolean isReversal(Entry entry) {
         var own = rows.stream().filter(row -> row.own() > 0 && entry.effect().hasResourceOf(row.kind())).toList();
         return !own.isEmpty() && own.stream().noneMatch(row -> entry.effect().isOfKind(row.kind()))
-                && entry.origin().step().filter(step -> operations().anyMatch(each -> each == step.operation())).isPresent();
+                && entry.origin().step().filter(step -> operations().anyMatch(each -> each == step.operation()))
+                        .isPresent();
     }
 
     /**

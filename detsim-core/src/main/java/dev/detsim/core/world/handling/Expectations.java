@@ -70,7 +70,8 @@ final class Expectations {
         required.forEach((kind, all) -> {
             var ofOperation = own.getOrDefault(kind, List.of());
             int count = EffectLog.count(ofOperation.stream());
-            int upToLast = ofOperation.stream().mapToInt(entry -> requireNonNull(positions.get(entry)) + 1).max().orElse(0);
+            int upToLast =
+                    ofOperation.stream().mapToInt(entry -> requireNonNull(positions.get(entry)) + 1).max().orElse(0);
             Entry shown = Stream.concat(ofOperation.stream(), all.stream())
                     .filter(entry -> entry.origin().step().isPresent()).findFirst().orElseThrow();
             rows.add(new Row(kind, EffectLog.count(all.stream().limit(upToLast)) - count, count,

@@ -132,7 +132,8 @@ class KafkaEffectsTest {
         for (int words : List.of(1, 30, 3000)) {
             effects.clear();
             String text = Stream.generate(() -> random.ints(1 + random.nextInt(80), 'a', 'z')
-                    .mapToObj(Character::toString).collect(joining()).repeat(words == 30 ? 9 : 1 + random.nextInt(8) / 7))
+                    .mapToObj(Character::toString).collect(joining())
+                    .repeat(words == 30 ? 9 : 1 + random.nextInt(8) / 7))
                     .limit(words).collect(joining(" "));
             var record = new SimpleRecord(0, new byte[0], text.getBytes(UTF_8),
                     new Header[] {new RecordHeader("type", "CANCELLED".getBytes(UTF_8))});

@@ -110,7 +110,8 @@ final class RecordSamples {
 
     private static void consume(Kafka kafka, RecordPrograms service, OnError onError, String protocol) {
         var consumer = new KafkaConsumer<>(Map.of("bootstrap.servers", kafka.bootstrapServers(), "group.id", "shop",
-                "auto.offset.reset", "earliest", "enable.auto.commit", "false", "group.protocol", protocol), new StringDeserializer(),
+                "auto.offset.reset", "earliest", "enable.auto.commit", "false", "group.protocol", protocol),
+                new StringDeserializer(),
                 new StringDeserializer());
         consumer.assign(List.of(new TopicPartition("orders", 0)));
         while (true) {

@@ -111,7 +111,8 @@ public final class SessionLog {
 
     private void onRequest(Message message) {
         switch (message.type()) {
-            case 'Q' -> submit(new Request(new Statement(new ParsedSql(message.string(), SqlDialect.POSTGRESQL)), true));
+            case 'Q' ->
+                submit(new Request(new Statement(new ParsedSql(message.string(), SqlDialect.POSTGRESQL)), true));
             case 'P' -> parse(message);
             case 'B' -> bind(message);
             case 'E' ->
@@ -141,7 +142,8 @@ public final class SessionLog {
         String name = message.string();
         List<SqlValue> parameters =
                 Values.read(message, message.formats(), parameterTypesByName.getOrDefault(name, NONE));
-        portals.put(portal, new Statement(sourcesByName.getOrDefault(name, ParsedSql.EMPTY), parameters, message.formats()));
+        portals.put(portal,
+                new Statement(sourcesByName.getOrDefault(name, ParsedSql.EMPTY), parameters, message.formats()));
     }
 
     private void submit(Request request) {

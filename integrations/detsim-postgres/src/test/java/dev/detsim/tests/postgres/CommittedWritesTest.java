@@ -125,7 +125,8 @@ class CommittedWritesTest {
         Sql.run(db, "create table t (a text, b bytea, c bigint)");
         try (var connection = connectThroughProxy(db)) {
             String filler = "1".repeat(100);
-            Sql.run(connection, "insert into t values (?, ?, ?)", filler + " FAILED", (filler + " LOST").getBytes(UTF_8),
+            Sql.run(connection, "insert into t values (?, ?, ?)", filler + " FAILED",
+                    (filler + " LOST").getBytes(UTF_8),
                     0x4141414141414141L);
         }
         assertThat(effects).map(SideEffect::words).containsExactly("insert into t values FAILED LOST");

@@ -106,16 +106,19 @@ public final class SqlEffects implements TransactionLog {
                 discard();
             }
             case ROLLBACK -> discard();
-            case COMMIT_PREPARED -> prepared.remove(control.name()).ifPresentOrElse(writes -> writes.forEach(Runnable::run),
-                    () -> consumer.accept(SideEffect.unknown("the commit of an unknown prepared transaction")));
+            case COMMIT_PREPARED ->
+                prepared.remove(control.name()).ifPresentOrElse(writes -> writes.forEach(Runnable::run),
+                        () -> consumer.accept(SideEffect.unknown("the commit of an unknown prepared transaction")));
             case ROLLBACK_PREPARED -> {
                 prepared.remove(control.name());
                 discard();
             }
             case SAVEPOINT -> savepoints.add(new Savepoint(control.name(), uncommitted.size()));
-            case RELEASE_SAVEPOINT -> returnTo(control.name()).ifPresent(own -> savepoints.remove(savepoints.size() - 1));
+            case RELEASE_SAVEPOINT ->
+                returnTo(control.name()).ifPresent(own -> savepoints.remove(savepoints.size() - 1));
             case ROLLBACK_TO_SAVEPOINT ->
-                uncommitted.subList(returnTo(control.name()).map(Savepoint::writes).orElse(0), uncommitted.size()).clear();
+                uncommitted.subList(returnTo(control.name()).map(Savepoint::writes).orElse(0), uncommitted.size())
+                        .clear();
         }
     }
 

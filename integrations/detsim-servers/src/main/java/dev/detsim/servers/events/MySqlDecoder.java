@@ -164,7 +164,8 @@ final class MySqlDecoder implements SessionDecoder {
     private void onError(MySqlPacket packet) {
         long code = packet.fixed(2);
         if (code != PROGRESS_REPORT) {
-            SqlStatement statement = pending.isEmpty() ? new SqlStatement(ParsedSql.EMPTY, List.of()) : pending.removeFirst().statement;
+            SqlStatement statement =
+                    pending.isEmpty() ? new SqlStatement(ParsedSql.EMPTY, List.of()) : pending.removeFirst().statement;
             statement.failed(Long.toString(code), packet.rest().replaceFirst("^#.{5}", "").replaceAll("\\s+", " "));
             expected.clear();
             isInTransaction &= code != DEADLOCK;

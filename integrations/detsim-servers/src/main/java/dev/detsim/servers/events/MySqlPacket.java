@@ -79,7 +79,8 @@ record MySqlPacket(ByteBuffer in) {
     String columnName() {
         var copy = new MySqlPacket(in.duplicate());
         try {
-            return Stream.generate(copy::string).limit(COLUMN_NAME_POSITION).toList().get(COLUMN_NAME_POSITION - 1).shown();
+            return Stream.generate(copy::string).limit(COLUMN_NAME_POSITION).toList().get(COLUMN_NAME_POSITION - 1)
+                    .shown();
         } catch (BufferUnderflowException | IndexOutOfBoundsException tooShort) {
             return "";
         }

@@ -106,16 +106,19 @@ class RedisEffectsTest {
 
     private static void checkFlags(Sim sim) throws InterruptedException {
         try (var redis = new Jedis("redis", Redis.start(sim, "redis").port())) {
-            assertThat((List<?>) redis.sendCommand(Protocol.Command.COMMAND, new String[0])).hasSizeGreaterThan(200).allSatisfy(each -> {
-                List<?> info = (List<?>) each;
-                String name = new String((byte[]) info.getFirst(), ISO_8859_1).toUpperCase(Locale.ROOT);
-                var flags = ((List<?>) info.get(2)).stream().map(flag -> new String((byte[]) flag, ISO_8859_1)).toList();
-                if (flags.contains("write")) {
-                    assertThat(RedisCommands.of(name)).as(name).isNotEqualTo(RedisCommands.NO_WRITE);
-                } else if (flags.contains("readonly")) {
-                    assertThat(RedisCommands.of(name)).as(name).isIn(RedisCommands.NO_WRITE, RedisCommands.UNKNOWN);
-                }
-            });
+            assertThat((List<?>) redis.sendCommand(Protocol.Command.COMMAND, new String[0])).hasSizeGreaterThan(200)
+                    .allSatisfy(each -> {
+                        List<?> info = (List<?>) each;
+                        String name = new String((byte[]) info.getFirst(), ISO_8859_1).toUpperCase(Locale.ROOT);
+                        var flags = ((List<?>) info.get(2)).stream().map(flag -> new String((byte[]) flag, ISO_8859_1))
+                                .toList();
+                        if (flags.contains("write")) {
+                            assertThat(RedisCommands.of(name)).as(name).isNotEqualTo(RedisCommands.NO_WRITE);
+                        } else if (flags.contains("readonly")) {
+                            assertThat(RedisCommands.of(name)).as(name).isIn(RedisCommands.NO_WRITE,
+                                    RedisCommands.UNKNOWN);
+                        }
+                    });
         }
     }
 }

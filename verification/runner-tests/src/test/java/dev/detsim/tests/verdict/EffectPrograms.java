@@ -18,14 +18,23 @@ import java.util.concurrent.locks.LockSupport;
 /** The main code of {@link SideEffectsTest}. Each request changes something in a stub. The broken methods have their bugs on purpose. */
 @SuppressWarnings({"CatchAndPrintStackTrace", "FutureReturnValueIgnored"})
 record EffectPrograms(HttpClient client, URI store, URI broker) {
+    /** The client's thread has not run yet when the first request comes. */
+    EffectPrograms withNewClient() {
+        return new EffectPrograms(HttpClient.newHttpClient(), store, broker);
+    }
+
     private HttpRequest request(URI server, String method, String path, String body, String key) {
         return HttpRequest.newBuilder(server.resolve(path)).method(method, HttpRequest.BodyPublishers.ofString(body))
                 .header(key.isEmpty() ? "Accept" : "Idempotency-Key", key).timeout(Duration.ofSeconds(5)).build();
     }
 
     private void call(URI server, String method, String path, String body, String key) {
+        send(request(server, method, path, body, key));
+    }
+
+    private void send(HttpRequest request) {
         try {
-            client.send(request(server, method, path, body, key), HttpResponse.BodyHandlers.discarding());
+            client.send(request, HttpResponse.BodyHandlers.discarding());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } catch (InterruptedException e) {
@@ -176,6 +185,25 @@ record EffectPrograms(HttpClient client, URI store, URI broker) {
         storeReliably();
         String status = returnsFalse() ? "announced" : "failed";
         retry(1, () -> call(store, "PUT", "/status", status, ""));
+    }
+
+    /** The values of its status have an encoding that detsim cannot read. */
+    void withUnreadableStatus(boolean compensates) {
+        storeUnreadable("placed");
+        try {
+            announce("");
+        } catch (UncheckedIOException e) {
+            if (compensates) {
+                storeUnreadable("cancelled");
+            }
+            throw e;
+        }
+    }
+
+    private void storeUnreadable(String status) {
+        var request = HttpRequest.newBuilder(request(store, "PUT", "/status", status, ""), (_, _) -> true)
+                .header("Content-Encoding", "br").build();
+        retry(1, () -> send(request));
     }
 
     void withBestEffortMetric() {

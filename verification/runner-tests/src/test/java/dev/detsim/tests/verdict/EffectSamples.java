@@ -84,6 +84,16 @@ final class EffectSamples {
     }
 
     @Test
+    void retriesWithANewClient() {
+        service.withNewClient().retriesWithoutKey();
+    }
+
+    @Test
+    void forgetsWithANewClient() {
+        service.withNewClient().forgets();
+    }
+
+    @Test
     void retriesWithNewKey() {
         service.retriesWithNewKey();
     }
@@ -106,6 +116,16 @@ final class EffectSamples {
     @Test
     void recordsItsFailure() {
         service.recordsItsFailure();
+    }
+
+    @Test
+    void compensatesUnreadably() {
+        service.withUnreadableStatus(true);
+    }
+
+    @Test
+    void leavesAnUnreadableStatus() {
+        service.withUnreadableStatus(false);
     }
 
     @Test

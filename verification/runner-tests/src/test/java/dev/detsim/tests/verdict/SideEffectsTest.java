@@ -3,6 +3,7 @@ package dev.detsim.tests.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.trace.HandlingOracle;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,8 @@ class SideEffectsTest {
         "goesOnWithGeneratedValues, ACKNOWLEDGED, goesOnWithGeneratedValues",
         "swallows, ACKNOWLEDGED, swallows", "forgets, ACKNOWLEDGED, forgets",
         "retriesWithoutKey, TWICE, retriesWithoutKey",
-        "retriesWithNewKey, TWICE, retriesWithNewKey"})
+        "retriesWithANewClient, TWICE, retriesWithoutKey", "forgetsWithANewClient, ACKNOWLEDGED, forgets",
+        "leavesAnUnreadableStatus, PARTIAL, withUnreadableStatus", "retriesWithNewKey, TWICE, retriesWithNewKey"})
     void aBrokenProgramHasOneNotice(String test, HandlingOracle oracle, String method) throws Exception {
         var result = search(test).run().expectStatus(0);
         assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString()
@@ -49,6 +51,12 @@ class SideEffectsTest {
     void aProtocolThatIsNotUnderstoodIsListed() throws Exception {
         assertThat(search("upgrades").run().expectStatus(0).console()).contains("side effects that are not compared:",
                 "a connection to test (it has left HTTP/1.1), at EffectPrograms.");
+    }
+
+    @Test
+    void anUnreadableEffectMayCompensateAndIsListed() throws Exception {
+        assertThat(search("compensatesUnreadably").run().expectStatus(0).console())
+                .contains("error handling: no finding in", "the body of PUT /status, at EffectPrograms.");
     }
 
     @Test
@@ -99,6 +107,23 @@ class SideEffectsTest {
         assertThat(saving.with("enumerate=", "all=true").run().expectStatus(1).failures("dualWrite").getFirst()
                 .text("report"))
                 .contains("some effects are there, and others never come");
+    }
+
+    /** An older plan has the hashes of shortened messages, which no effect of this run has. */
+    @ParameterizedTest
+    @ValueSource(strings = {"goesOnWithGeneratedValues", "retriesWithoutKey"})
+    void aPlanWithOtherShapesStillFails(String test) throws Exception {
+        var saving = search(test).with("symptoms=fail", "corpus=" + home.resolve("corpus"));
+        saving.run().expectStatus(1);
+        try (var files = Files.walk(home.resolve("corpus"))) {
+            for (Path plan : files.filter(Files::isRegularFile).toList()) {
+                assertThat(plan).content().contains("\noption usual ");
+                Files.writeString(plan,
+                        Files.readString(plan).replaceFirst("\noption usual .*", "\noption usual 00000000"));
+            }
+        }
+        assertThat(saving.with("enumerate=", "all=true").run().expectStatus(1).failures(test).getFirst().text("report"))
+                .contains("no error  error");
     }
 
     @Test
