@@ -95,11 +95,6 @@ public record SideEffect(Type type, String kind, String resource, int count, Str
         return otherKind.endsWith(" " + label(resource));
     }
 
-    /** Returns whether a plan's kind counts this effect. */
-    public boolean isOfKind(String planned) {
-        return kind.equals(planned) || olderKind().equals(planned);
-    }
-
     /** Returns its kind as older plans spell it, which is without a hash. */
     public String olderKind() {
         return HASH.matcher(kind).replaceFirst("");

@@ -1,6 +1,5 @@
 package dev.detsim.core.sql;
 
-import dev.detsim.core.sql.SqlToken.Type;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -81,21 +80,21 @@ final class SqlTokenizer {
     private void readToken() {
         char first = source.charAt(at);
         if (first == '\'') {
-            readQuoted(Type.STRING, dialect == SqlDialect.MYSQL || (isPostgres && followsEscapePrefix()));
+            readQuoted(SqlToken.Type.STRING, dialect == SqlDialect.MYSQL || (isPostgres && followsEscapePrefix()));
         } else if (first == '"' || first == '`') {
-            readQuoted(Type.QUOTED_NAME, dialect == SqlDialect.MYSQL && first == '"');
+            readQuoted(SqlToken.Type.QUOTED_NAME, dialect == SqlDialect.MYSQL && first == '"');
         } else if (first == '?' && !isPostgres) {
-            add(Type.PARAMETER, "?", at + 1);
+            add(SqlToken.Type.PARAMETER, "?", at + 1);
         } else if (first == '$' && isPostgres && sees(NUMBERED_PARAMETER)) {
-            add(Type.PARAMETER, matcher.group(), matcher.end());
+            add(SqlToken.Type.PARAMETER, matcher.group(), matcher.end());
         } else if (first == '$' && isPostgres && sees(DOLLAR_QUOTE)) {
             readDollarQuoted(matcher.group());
         } else if (first >= '0' && first <= '9' && sees(NUMBER)) {
-            add(Type.NUMBER, matcher.group(), matcher.end());
+            add(SqlToken.Type.NUMBER, matcher.group(), matcher.end());
         } else if (sees(WORD)) {
-            add(Type.WORD, matcher.group(), matcher.end());
+            add(SqlToken.Type.WORD, matcher.group(), matcher.end());
         } else if (sees(SYMBOL)) {
-            add(Type.SYMBOL, matcher.group(), matcher.end());
+            add(SqlToken.Type.SYMBOL, matcher.group(), matcher.end());
         }
     }
 
@@ -103,7 +102,7 @@ final class SqlTokenizer {
         return !tokens.isEmpty() && tokens.getLast().is("e") && tokens.getLast().end() == at;
     }
 
-    private void readQuoted(Type type, boolean hasEscapes) {
+    private void readQuoted(SqlToken.Type type, boolean hasEscapes) {
         char quote = source.charAt(at);
         for (int end = at + 1; end < source.length(); end++) {
             char next = source.charAt(end);
@@ -115,20 +114,20 @@ final class SqlTokenizer {
                 return;
             }
         }
-        add(Type.UNCLOSED, "", source.length());
+        add(SqlToken.Type.UNCLOSED, "", source.length());
     }
 
     private void readDollarQuoted(String quote) {
         int end = source.indexOf(quote, at + quote.length());
         if (end < 0) {
-            add(Type.UNCLOSED, "", source.length());
+            add(SqlToken.Type.UNCLOSED, "", source.length());
         } else {
-            add(Type.STRING, source.substring(at + quote.length(), end), end + quote.length());
+            add(SqlToken.Type.STRING, source.substring(at + quote.length(), end), end + quote.length());
         }
     }
 
-    private void add(Type type, String text, int end) {
-        boolean isName = type == Type.WORD || type == Type.QUOTED_NAME;
+    private void add(SqlToken.Type type, String text, int end) {
+        boolean isName = type == SqlToken.Type.WORD || type == SqlToken.Type.QUOTED_NAME;
         tokens.add(new SqlToken(type, isName ? text.toLowerCase(Locale.ROOT) : text, at, end));
         at = end;
     }

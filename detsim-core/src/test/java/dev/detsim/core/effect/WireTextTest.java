@@ -57,7 +57,6 @@ class WireTextTest {
                 .map(name -> SideEffect.of(SideEffect.Type.KEY, "write to key", name)).toList();
 
         assertThat(effects).map(SideEffect::kind).doesNotHaveDuplicates().allMatch(kind -> kind.matches("[ -~]+"));
-        assertThat(effects.getFirst().isOfKind("write to key " + start)).as("in an older plan").isTrue();
-        assertThat(effects.getFirst().isOfKind(effects.get(1).kind())).isFalse();
+        assertThat(effects.getFirst().olderKind()).isEqualTo("write to key " + start);
     }
 }

@@ -65,7 +65,7 @@ final class GraphQl {
             beforeLast = last;
             last = token;
         }
-        return objects;
+        return List.copyOf(objects);
     }
 
     private static String unquoted(String token) {

@@ -101,25 +101,30 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
     /** Returns the service's effects after the error that the run without it does not have. */
     private Stream<Entry> reactions() {
         Predicate<Entry> isUsual = usualEffects();
-        Set<String> surplus = rows.stream().filter(row -> EffectLog.count(entriesOf(row)) > row.total()).map(Row::kind)
-                .collect(Collectors.toSet());
+        Set<String> own = kinds(row -> row.own() > 0);
+        Set<String> surplus = kinds(row -> EffectLog.count(entriesOf(row)) > row.total());
         return log.entries().stream().filter(entry -> {
             OwnStack stack = entry.origin().stack();
             boolean mayBeOfTest = !stack.own().isEmpty() || entry.effect().type() == SideEffect.Type.REQUEST;
+            boolean mayDiffer = entry.has(SideEffect.Trait.UNREADABLE) && entry.has(SideEffect.Trait.REPEATABLE)
+                    && surplus.contains(entry.effect().kind());
             return entry.nanos() >= error.nanos && (entry.origin().step().isPresent() || !mayBeOfTest)
-                    && (!isUsual.test(entry) || isReversal(entry) || (entry.has(SideEffect.Trait.UNREADABLE)
-                            && entry.has(SideEffect.Trait.REPEATABLE) && surplus.contains(entry.effect().kind())))
+                    && (!isUsual.test(entry) || isReversal(entry, own) || mayDiffer)
                     && !Expectations.isBestEffort(entry.effect());
         });
     }
 
     /** Returns whether the operation changes a resource of its own in another way than usual, as when it puts a job back into its queue. */
     @SuppressWarnings("ReferenceEquality")
-    private boolean isReversal(Entry entry) {
-        var own = rows.stream().filter(row -> row.own() > 0 && entry.effect().hasResourceOf(row.kind())).toList();
-        return !own.isEmpty() && own.stream().noneMatch(row -> entry.effect().isOfKind(row.kind()))
-                && entry.origin().step().filter(step -> operations().anyMatch(each -> each == step.operation()))
-                        .isPresent();
+    private boolean isReversal(Entry entry, Set<String> ownKinds) {
+        return !ownKinds.contains(entry.effect().kind()) && !ownKinds.contains(entry.effect().olderKind())
+                && entry.origin().step().filter(step -> operations().anyMatch(own -> own == step.operation()))
+                        .isPresent()
+                && ownKinds.stream().anyMatch(entry.effect()::hasResourceOf);
+    }
+
+    private Set<String> kinds(Predicate<Row> wanted) {
+        return rows.stream().filter(wanted).map(Row::kind).collect(Collectors.toSet());
     }
 
     /**

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import dev.detsim.core.effect.SideEffect;
 import dev.detsim.core.effect.SideEffect.Trait;
-import dev.detsim.core.effect.SideEffect.Type;
 import dev.detsim.core.effect.WireText;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -81,10 +80,10 @@ record RedisCall(RespValue command, RespValue reply) {
     /** A key that expires is a cache or a lock, and so is one with the prefix of Spring's caches. */
     private SideEffect effectOn(String key, RedisCommands type) {
         return switch (type) {
-            case SEND -> SideEffect.of(Type.RECORD, "record for", key).withIf(true, Trait.REPEATABLE);
-            case TAKE, TAKE_FROM_ANY -> SideEffect.of(Type.RECORD, "take from", key);
-            case DELETE -> SideEffect.of(Type.KEY, "delete from key", key).withIf(true, Trait.OPTIONAL);
-            default -> SideEffect.of(Type.KEY, "write to key", key)
+            case SEND -> SideEffect.of(SideEffect.Type.RECORD, "record for", key).withIf(true, Trait.REPEATABLE);
+            case TAKE, TAKE_FROM_ANY -> SideEffect.of(SideEffect.Type.RECORD, "take from", key);
+            case DELETE -> SideEffect.of(SideEffect.Type.KEY, "delete from key", key).withIf(true, Trait.OPTIONAL);
+            default -> SideEffect.of(SideEffect.Type.KEY, "write to key", key)
                     .withIf(type != RedisCommands.ADD && !isIncrementOfScore(), Trait.REPEATABLE)
                     .withIf(type == RedisCommands.EXPIRE || hasOption("[EP]X(AT)?") || key.contains("::"),
                             Trait.OPTIONAL);

@@ -2,6 +2,7 @@ package dev.detsim.tests.verdict;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -204,6 +205,13 @@ record EffectPrograms(HttpClient client, URI store, URI broker) {
         var request = HttpRequest.newBuilder(request(store, "PUT", "/status", status, ""), (_, _) -> true)
                 .header("Content-Encoding", "br").build();
         retry(1, () -> send(request));
+    }
+
+    int speaksItsOwnProtocol() throws IOException {
+        try (var socket = new Socket(broker.getHost(), broker.getPort())) {
+            socket.getOutputStream().write(new byte[] {'?', '\r', '\n'});
+            return socket.getInputStream().read();
+        }
     }
 
     void withBestEffortMetric() {

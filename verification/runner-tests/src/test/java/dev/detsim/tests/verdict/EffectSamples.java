@@ -188,6 +188,12 @@ final class EffectSamples {
     }
 
     @Test
+    void speaksItsOwnProtocol() throws IOException {
+        service.single();
+        service.speaksItsOwnProtocol();
+    }
+
+    @Test
     void sharesAClient() throws Exception {
         Future<?> other = pool.submit(service::returnsFalse);
         service.single();

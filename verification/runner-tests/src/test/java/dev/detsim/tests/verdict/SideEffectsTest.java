@@ -54,6 +54,12 @@ class SideEffectsTest {
     }
 
     @Test
+    void aProtocolOfTheMainCodeIsListed() throws Exception {
+        assertThat(search("speaksItsOwnProtocol").run().expectStatus(0).console())
+                .contains("or an unknown protocol), at EffectPrograms.speaksItsOwnProtocol");
+    }
+
+    @Test
     void anUnreadableEffectMayCompensateAndIsListed() throws Exception {
         assertThat(search("compensatesUnreadably").run().expectStatus(0).console())
                 .contains("error handling: no finding in", "the body of PUT /status, at EffectPrograms.");
