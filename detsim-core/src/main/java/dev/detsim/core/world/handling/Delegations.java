@@ -63,18 +63,21 @@ final class Delegations {
         }
         OwnStack stack = code.of(blocked);
         if (stack.own().isEmpty()) {
-            if (wakers.originOf(blocked).filter(origin -> origin.stack.isOfMain()).isPresent()) {
+            if (wakers.originOf(blocked).filter(origin -> usesClient(origin.stack)).isPresent()) {
                 runnable.stream().filter(this::isOnlyStarted).forEach(other -> wakers.passOn(blocked, other));
             }
         } else if (!stack.isAtOwnSocket()) {
             var origin = new Origin(blocked, stack, operations.at(blocked, stack));
-            boolean waitsForClient = stack.isOfMain() && stack.isInLibrary();
-            runnable.stream().filter(other -> waitsForClient || !hasMainWorkFrom(other, blocked)).forEach(other -> {
+            runnable.stream().filter(other -> usesClient(stack) || !hasMainWorkFrom(other, blocked)).forEach(other -> {
                 wakers.assign(other, origin);
                 shared.clear(other.number);
                 lastSignals.put(other.number, blocked);
             });
         }
+    }
+
+    private static boolean usesClient(OwnStack stack) {
+        return stack.isOfMain() && stack.isInLibrary();
     }
 
     /** Returns whether the main code has started a thread, and nothing else has handed it work since. A new client's thread has no request yet. */

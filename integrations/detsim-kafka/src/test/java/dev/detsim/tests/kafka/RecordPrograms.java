@@ -33,6 +33,11 @@ record RecordPrograms(KafkaProducer<String, String> producer, HttpClient client,
         producer.commitTransaction();
     }
 
+    /** A search reports each place once, so the samples for the other protocol have their own. */
+    void handleToo(String order) {
+        handle(order);
+    }
+
     /** Handles a record as a framework's listener does. */
     void handle(String order) {
         try {

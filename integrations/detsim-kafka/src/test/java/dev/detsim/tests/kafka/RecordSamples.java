@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -114,10 +115,11 @@ final class RecordSamples {
                 new StringDeserializer(),
                 new StringDeserializer());
         consumer.assign(List.of(new TopicPartition("orders", 0)));
+        Consumer<String> listener = protocol.equals("classic") ? service::handle : service::handleToo;
         while (true) {
             for (var record : consumer.poll(Duration.ofSeconds(1))) {
                 try {
-                    service.handle(record.value());
+                    listener.accept(record.value());
                 } catch (IllegalStateException e) {
                     if (onError == OnError.STOP) {
                         return;

@@ -19,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.Jedis;
-import redis.clients.jedis.Protocol;
 
 class RedisEffectsTest {
     private final List<SideEffect> effects = new ArrayList<>();
@@ -106,7 +105,7 @@ class RedisEffectsTest {
 
     private static void checkFlags(Sim sim) throws InterruptedException {
         try (var redis = new Jedis("redis", Redis.start(sim, "redis").port())) {
-            assertThat((List<?>) redis.sendCommand(Protocol.Command.COMMAND, new String[0])).hasSizeGreaterThan(200)
+            assertThat((List<?>) redis.sendCommand(() -> "COMMAND".getBytes(ISO_8859_1))).hasSizeGreaterThan(200)
                     .allSatisfy(each -> {
                         List<?> info = (List<?>) each;
                         String name = new String((byte[]) info.getFirst(), ISO_8859_1).toUpperCase(Locale.ROOT);
