@@ -44,6 +44,9 @@ final class Delegations {
     /** Notes that the running thread wakes another one. */
     void wakes(SimThread running, OwnStack stack, SimThread woken) {
         lastSignals.put(woken.number, running);
+        if (stack.isAtOwnSocket() && !ofProject.get(woken.number)) {
+            operations.drives(running, woken);
+        }
         operations.delegates(stack);
         var sender = new Origin(running, stack, operations.at(running, stack));
         operations.wakes(running, sender.step, woken);
@@ -54,16 +57,33 @@ final class Delegations {
     /** Notes that a thread waits. It may have handed work to a library's thread that was runnable already, and so needed no wakeup. */
     void blocks(SimThread blocked) {
         var runnable = threads.list().stream().filter(other -> other.state.isReady() && other.process == blocked.process
-                && !ofProject.get(other.number) && !hasMainWorkFrom(other, blocked)).toList();
-        OwnStack stack = runnable.isEmpty() ? null : code.of(blocked);
-        if (stack != null && !stack.own().isEmpty() && !stack.isAtOwnSocket()) {
+                && !ofProject.get(other.number) && (isOnlyStarted(other) || !hasMainWorkFrom(other, blocked))).toList();
+        if (runnable.isEmpty()) {
+            return;
+        }
+        OwnStack stack = code.of(blocked);
+        if (stack.own().isEmpty()) {
+            if (wakers.originOf(blocked).filter(origin -> usesClient(origin.stack)).isPresent()) {
+                runnable.stream().filter(this::isOnlyStarted).forEach(other -> wakers.passOn(blocked, other));
+            }
+        } else if (!stack.isAtOwnSocket()) {
             var origin = new Origin(blocked, stack, operations.at(blocked, stack));
-            runnable.forEach(other -> {
+            runnable.stream().filter(other -> usesClient(stack) || !hasMainWorkFrom(other, blocked)).forEach(other -> {
                 wakers.assign(other, origin);
                 shared.clear(other.number);
                 lastSignals.put(other.number, blocked);
             });
         }
+    }
+
+    private static boolean usesClient(OwnStack stack) {
+        return stack.isOfMain() && stack.isInLibrary();
+    }
+
+    /** Returns whether the main code has started a thread, and nothing else has handed it work since. A new client's thread has no request yet. */
+    private boolean isOnlyStarted(SimThread worker) {
+        Optional<OperationTracker.Step> start = starters.originOf(worker).flatMap(Origin::step);
+        return start.isPresent() && start.equals(wakers.originOf(worker).flatMap(Origin::step));
     }
 
     @SuppressWarnings("ReferenceEquality")
