@@ -163,7 +163,9 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
         isRepeated |= clock.now() - path.nanos < ErrorTiming.LASTING_NANOS && !path.hasReachedTest;
         var again = errors.take(io.call(), io.retryKey(), () -> true);
         if (again.isEmpty()) {
-            path.isMadeUp |= io.subject().equals(path.subject);
+            // If the JDK has hidden the error, a later write from elsewhere only happens to include the data.
+            path.isMadeUp |= io.subject().equals(path.subject)
+                    && (!path.handlers.isEmpty() || OwnStack.isSameMethod(origin.stack().place(), path.stack.place()));
         } else {
             var next = pathOf(io, origin);
             judge.failsAgain(next);

@@ -172,7 +172,9 @@ final class HandlingJudge {
         interrupts.judge(path, verdicts);
         boolean isHung = failure instanceof DeadlockError || failure instanceof TimeLimitError;
         if (isHung) {
-            comparison.hangs();
+            if (!path.planned.error().isDelay()) { // A caller that still waits for its peer has been told nothing.
+                comparison.hangs();
+            }
             var _ = leaks.look(lastFailure(), false);
         }
         comparison.judge(verdicts);

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
 
 /**
@@ -25,6 +26,9 @@ public final class Uncaught {
     private static final long GRACE = TimeUnit.SECONDS.toNanos(5);
     /** The nanoseconds for which a test that has ended waits for a stalled process. Only a stall that the test has left open lasts so long. */
     private static final long LONGEST_WAIT = TimeUnit.MINUTES.toNanos(1);
+
+    /** Tells whether the search of error handling has injected a fault. Its oracles then need to see what follows the end of a thread. */
+    public BooleanSupplier isJudgedElsewhere = () -> false;
 
     private final Clock clock;
     private final RunLog log;
@@ -57,7 +61,7 @@ public final class Uncaught {
             return;
         }
         events.add(Kind.PROCESS, by.process.host().name(), () -> "uncaught exception: " + exception);
-        if (allowed.stream().anyMatch(type -> type.isInstance(exception))) {
+        if (isJudgedElsewhere.getAsBoolean() || allowed.stream().anyMatch(type -> type.isInstance(exception))) {
             log.count("allowed uncaught " + exception.getClass().getSimpleName(), 1);
         } else {
             var failure = new UncaughtError(by.process.host().name(), by.name(), exception);

@@ -29,6 +29,7 @@ class ObservedStateTest {
         "writeLockStays, failure, LOCK, saveWithLock", "readLockStays, notice, LOCK, saveWithLock",
         "permitStays, notice, LOCK, saveWithPermit", "temporaryFileStays, notice, LEFTOVER, saveThroughTemporaryFile",
         "threadStays, notice, LEFTOVER, Exporter.export", "idleTaskEnds, failure, THREAD, flushIfDirty",
+        "timerEnds, failure, THREAD, Flush$$inlined.run",
         "workerEnds, failure, THREAD, Worker.work", "cacheDropsItsEntry, notice, RESULT, Cache."})
     void aBrokenProgramHasOneFinding(String test, String level, HandlingOracle oracle, String method) throws Exception {
         var result = search(test).run();

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
+import java.util.Timer;
+import java.util.TimerTask;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
@@ -181,6 +183,24 @@ final class StatePrograms {
                 save(next);
             }
         }, 0, 1, TimeUnit.MINUTES);
+    }
+
+    static void flushEachSecond(Timer timer, Path file) {
+        timer.schedule(new Flush$$inlined(file), 0, 1_000);
+    }
+
+    /** Kotlin gives such names to the user's code. */
+    private static final class Flush$$inlined extends TimerTask {
+        private final Path file;
+
+        Flush$$inlined(Path file) {
+            this.file = file;
+        }
+
+        @Override
+        public void run() {
+            save(file);
+        }
     }
 
     /** A finite job. Its caller gets false after an error. */

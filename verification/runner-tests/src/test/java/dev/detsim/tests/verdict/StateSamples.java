@@ -3,11 +3,13 @@ package dev.detsim.tests.verdict;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.detsim.junit.Simulation;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Timer;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -142,6 +144,13 @@ final class StateSamples {
             StatePrograms.flushIfDirty(timer, file());
             Thread.sleep(100);
         }
+    }
+
+    /** An exception that ends a thread would end a simulation too. */
+    @Simulation
+    void timerEnds() throws InterruptedException {
+        StatePrograms.flushEachSecond(new Timer(), Path.of("/tmp/state"));
+        Thread.sleep(100);
     }
 
     @Test
