@@ -16,14 +16,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the calls of the main code that can get a fault, also those that a library makes for it. This class only observes, so the run keeps its trace hash. */
 public sealed class CallListing implements Calls, TestLog.Observer permits ErrorHandling {
     /** The files of the JVM and of the operating system. */
-    private static final Pattern SYSTEM_FILE = Pattern.compile(
-            "(/dev/|/proc/|/sys/|" + Pattern.quote(System.getProperty("java.home")) + ").*|.*\\.class");
+    private static final List<String> SYSTEM_FILES = List.of("/dev/", "/proc/", "/sys/", System.getProperty("java.home"));
 
     final Threads threads;
     final MainCode code;
@@ -111,7 +109,7 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
     /** A driver and a pool make JDBC calls of their own, which are part of the call that they have got. */
     private boolean isExempt(IoCall io, OwnStack stack) {
         return io.call() == SystemCall.JDBC ? !stack.isInMain() && JdbcConnections.isInDriver(code)
-                : SYSTEM_FILE.matcher(io.subject()).matches();
+                : io.subject().endsWith(".class") || SYSTEM_FILES.stream().anyMatch(io.subject()::startsWith);
     }
 
     /** Does the same, given how to find the code that makes the call. That function runs in real mode. */

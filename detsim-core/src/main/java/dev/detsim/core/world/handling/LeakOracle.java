@@ -26,6 +26,7 @@ final class LeakOracle {
     private final TestCalls tests;
     private final Predicate<String> isUsual;
     private List<Resource> leaks = List.of();
+    private boolean hasClosedAll;
 
     LeakOracle(MainCode code, Threads threads, TestCalls tests, Predicate<String> isUsual) {
         this.code = code;
@@ -80,7 +81,7 @@ final class LeakOracle {
         var kept = lost.stream().filter(resource -> resource.kind != Kind.LOCK
                 && !resource.kind.isOftenKept() && Resources.isEverLeft(resource.kind, isUsual)).toList();
         lost.removeAll(reachability.byCallers(held, List.of(), kept));
-        boolean hasClosedAll = hasPassed && !error.hasReachedTest;
+        hasClosedAll = hasPassed && !error.hasReachedTest;
         lost.removeAll(reachability.byCallers(held, hasClosedAll ? held : closed,
                 lost.stream().filter(resource -> resource.kind != Kind.LOCK).toList()));
         var others = lost.stream().filter(resource -> !isOfFailedCall(resource, error) && !hasClosedAll).toList();
@@ -126,12 +127,15 @@ final class LeakOracle {
         }
     }
 
-    /** A resource that an earlier call has opened is usually closed by its own class: in the call that has thrown, or further in. */
-    private static StackTraceElement closerOf(Resource resource, ErrorPath error) {
-        if (resource.kind.isOftenKept()) {
-            return resource.stack.place();
-        }
-        return (error.hasReachedCaller() ? error.stack.main().reversed() : error.stack.main()).stream().filter(frame -> resource.stack.main().stream()
+    /**
+     * Returns the place for a resource that the failed call has not opened. Its own class usually closes it: in the call that has thrown, or in
+     * one that has hidden the error. If neither has happened, only the resource tells one such leak from another.
+     */
+    private StackTraceElement closerOf(Resource resource, ErrorPath error) {
+        boolean isInLaterCall = error.hasReachedCaller() && resource.sequence < error.testCall.orElse(0L);
+        var frames = resource.kind.isOftenKept() ? List.<StackTraceElement>of()
+                : isInLaterCall ? error.stack.main().reversed() : hasClosedAll ? error.stack.main() : List.<StackTraceElement>of();
+        return frames.stream().filter(frame -> resource.stack.main().stream()
                 .anyMatch(opener -> opener.getClassName().equals(frame.getClassName()))).findFirst()
                 .orElseGet(resource.stack::place);
     }
