@@ -38,6 +38,8 @@ class OwnClassesTest {
     @Test
     void noneOfALibraryNorOfNoPlace() throws IOException {
         assertThat(isOwn(project.resolve("repository/org/x/1.0/x-1.0.jar"))).isFalse();
+        Files.createDirectories(project.resolve("target/classes"));
+        assertThat(isOwn(project.resolve("target/dependency/x-1.0.jar"))).isFalse();
         assertThat(OwnClasses.contain(null)).isFalse();
         assertThat(OwnClasses.contain(new ProtectionDomain(null, null))).isFalse();
     }

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The bytecode of the method of a frame, with the questions that oracles ask about its line. Without line numbers, it has no instructions. */
+/** The bytecode of the method of a frame, with the questions about its line that name or excuse a finding. Without line numbers, it has no instructions. */
 final class MethodCode {
     final List<Instruction> instructions = new ArrayList<>();
     final List<Integer> lines = new ArrayList<>();

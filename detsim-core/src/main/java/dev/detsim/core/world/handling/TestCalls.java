@@ -6,6 +6,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +32,8 @@ final class TestCalls {
     /** The sites with so many calls, by the hash of their text, which is a constant. */
     private final @Nullable Site[] hot = new Site[256];
     private final Map<String, Site> sites = new LinkedHashMap<>();
+    /** The latest call on an object of each class that is no longer kept. It may have followed an earlier call that is. */
+    private final Map<Class<?>, Long> forgotten = new HashMap<>(); // never iterated
     private long sequence;
 
     private static final class Site {
@@ -87,6 +90,9 @@ final class TestCalls {
             site.thread = thread;
             if (receiver != null && !site.callee.endsWith("?")) {
                 boolean isRepeated = site.uses.removeIf(use -> use.receiver == receiver);
+                if (site.uses.size() == KEPT) {
+                    forgotten.merge(site.uses.getFirst().receiver.getClass(), site.uses.getFirst().sequence, Math::max);
+                }
                 keep(site.uses, new Use(receiver, site.callee, sequence, isRepeated));
             }
         }
@@ -176,8 +182,11 @@ final class TestCalls {
         return use.receiver instanceof Executor || ProgramFrames.isOfProgram(use.receiver.getClass().getName());
     }
 
-    private static boolean isClosing(Use last, List<Use> all) {
-        return !last.isRepeated && all.stream().noneMatch(other -> other != last && other.receiver == last.receiver
+    private boolean isClosing(Use last, List<Use> all) {
+        return !last.isRepeated && last.sequence > forgotten.getOrDefault(last.receiver.getClass(), 0L)
+                && sites.values().stream().noneMatch(site -> site.calls >= HOT && site.sequence > last.sequence
+                        && site.receiver != null && site.receiver.getClass() == last.receiver.getClass())
+                && all.stream().noneMatch(other -> other != last && other.receiver == last.receiver
                 && (other.sequence > last.sequence || other.callee.equals(last.callee)));
     }
 

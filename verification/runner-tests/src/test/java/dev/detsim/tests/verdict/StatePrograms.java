@@ -72,6 +72,13 @@ final class StatePrograms {
             this.isCorrect = isCorrect;
         }
 
+        void rewind() {
+        }
+
+        void append() throws IOException {
+            out.write(1);
+        }
+
         @Override
         public void close() throws IOException {
             try (var _ = isCorrect ? out : null) {

@@ -138,6 +138,19 @@ final class StateSamples {
         exporter.stop();
     }
 
+    /** The calls on its first objects are forgotten, except the one that only the first gets. */
+    @Test
+    void correctWithManyObjects() throws IOException {
+        for (int index = 0; index < 40; index++) {
+            var journal = new StatePrograms.Journal(file(), true);
+            if (index == 0) {
+                journal.rewind();
+            }
+            journal.append();
+            journal.close();
+        }
+    }
+
     @Test
     void idleTaskEnds() throws InterruptedException {
         try (var timer = new ForkJoinPool(1)) {
