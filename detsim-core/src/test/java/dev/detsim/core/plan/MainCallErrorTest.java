@@ -27,6 +27,10 @@ class MainCallErrorTest {
         } else {
             assertThat(written.faultOf(call)).isEmpty();
         }
+        if (isOnce && call.faults().contains(error)) {
+            assertThat(MainCallError.parse(written.toString())).contains(written);
+            assertThat(MainCallError.parse(written.control().toString())).contains(written.control());
+        }
     }
 
     @Property(seed = "2")
@@ -37,7 +41,8 @@ class MainCallErrorTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"error accept 1 in a.B.c with EIO", "error write 0 in a.B.c with EIO", "error write",
+    @ValueSource(strings = {"error accept 1 in a.B.c with EIO", "error receive 1 in a.B.c with SILENT",
+        "error write 1 in a.B.c with INTERRUPT once", "error write 0 in a.B.c with EIO", "error write",
         "oracle leak",
         "oracle guess in a.B.c", "usual 12", "main a/b.jar"})
     void aMalformedOptionNamesWhatIsExpected(String option) {

@@ -30,6 +30,9 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
     final Delegations delegations;
     ProgramObserver observer;
     boolean isOver;
+    /** The first exception of an observer. The program may catch it, so it is kept for the verdict. */
+    @Nullable
+    RuntimeException internalError;
     private final Calls faults;
     /** The threads that have called {@code accept}. */
     private final BitSet acceptors = new BitSet();
@@ -54,7 +57,12 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
         if (isOver || thread == null || thread.dead || !thread.isObserved() || DetsimWorld.current() == null) {
             return Optional.empty();
         }
-        return RealMode.get(() -> work.apply(thread));
+        try {
+            return RealMode.get(() -> work.apply(thread));
+        } catch (RuntimeException e) {
+            internalError = internalError == null ? e : internalError;
+            throw e;
+        }
     }
 
     final void note(Consumer<SimThread> work) {

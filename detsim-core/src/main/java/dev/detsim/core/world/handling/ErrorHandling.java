@@ -348,6 +348,9 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
 
     /** Returns a run with the verdict of the plan's oracle in place of the test's own. A run without an error keeps its verdict. */
     public RunResult judged(RunResult run) {
+        if (internalError != null) {
+            return run.failedBy(new IllegalStateException("internal error in the search of error handling", internalError));
+        }
         return planned.map(own -> judge.verdict(run, own)).orElse(run);
     }
 }

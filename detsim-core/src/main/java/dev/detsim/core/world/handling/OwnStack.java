@@ -49,9 +49,9 @@ record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> o
         return main.getFirst();
     }
 
-    /** Returns the frames of the tests, and of any main code that calls them. */
+    /** Returns the frames of the tests, and of any main code that calls them. A library's thread has none. */
     List<StackTraceElement> callers() {
-        return own.subList(main.size(), own.size());
+        return own.isEmpty() ? own : own.subList(main.size(), own.size());
     }
 
     /** Returns the stack of a library's thread that works for other code. It has no own frames. */

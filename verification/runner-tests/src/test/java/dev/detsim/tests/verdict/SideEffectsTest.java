@@ -44,7 +44,7 @@ class SideEffectsTest {
         "retriesWithKeyInBody", "compensates", "recordsItsFailure", "withBestEffortMetric", "withHeartbeats"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
-                .contains("no case is left").doesNotContain("could not be judged", "a connection to");
+                .contains("no case is left").doesNotContain("could not be judged", "did not reach", "a connection to");
     }
 
     @Test
