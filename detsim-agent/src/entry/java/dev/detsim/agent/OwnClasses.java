@@ -35,7 +35,8 @@ public final class OwnClasses {
     /** Whether the jar is {@code target/x.jar} or {@code build/libs/x.jar}, beside {@code classes}. */
     private static boolean isJustBuilt(String jar) {
         File directory = new File(URLDecoder.decode(jar, StandardCharsets.UTF_8)).getParentFile();
-        return hasClasses(directory) || (directory != null && directory.getName().equals("libs") && hasClasses(directory.getParentFile()));
+        return hasClasses(directory)
+                || (directory != null && directory.getName().equals("libs") && hasClasses(directory.getParentFile()));
     }
 
     private static boolean hasClasses(@Nullable File directory) {

@@ -190,7 +190,8 @@ public final class StaticsTransformer {
     private StaticsCache.Entry entry(Origin from, Loader known, AccessLevel level, String name, byte[] classFile) {
         StaticsCache cache = this.cache.of(from.jar());
         boolean mayCallEarly = !earlyMonitors.isEmpty() && Relevance.mentions(classFile, earlyMonitors);
-        String kept = level.nameInCache(name) + from.part().mark() + (mayCallEarly ? "@" + earlyMonitors.hashCode() : "");
+        String kept =
+                level.nameInCache(name) + from.part().mark() + (mayCallEarly ? "@" + earlyMonitors.hashCode() : "");
         StaticsCache.Entry before = known.made.get(kept);
         if (before != null && before.isOf(classFile)) {
             return before;
@@ -222,9 +223,11 @@ public final class StaticsTransformer {
 
     /** The same for a hidden class, which has no name that others could use: its own statics stay. */
     public byte @Nullable [] rewriteHidden(@Nullable ClassLoader loader, String name, byte[] classFile) {
-        return reported(finished(AccessLevel.NONE, Part.LIBRARY, name, classFile, request -> loader == null || ignored.test(name)
-                ? UNCHANGED
-                : StaticsRewriter.rewrite(of(loader).facts(), ModelReader.read(classFile, true), classFile, request)));
+        return reported(finished(AccessLevel.NONE, Part.LIBRARY, name, classFile,
+                request -> loader == null || ignored.test(name)
+                        ? UNCHANGED
+                        : StaticsRewriter.rewrite(of(loader).facts(), ModelReader.read(classFile, true), classFile,
+                                request)));
     }
 
     /** Returns the class that the JDK has generated for a lambda or proxy of {@code host} with scheduling points, or null if it needs none. */

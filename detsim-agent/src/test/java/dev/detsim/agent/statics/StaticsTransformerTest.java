@@ -46,7 +46,8 @@ class StaticsTransformerTest {
                             throw new MethodTooLargeException(name, "large", "()V", 70_000);
                         }
                         return new byte[] {9};
-                    }, gaps::add).rewrite(new StaticsTransformer.Origin(null, Part.LIBRARY, true, ""), "a/B", false, PROXY);
+                    }, gaps::add)
+                    .rewrite(new StaticsTransformer.Origin(null, Part.LIBRARY, true, ""), "a/B", false, PROXY);
             stored.store();
         }
         assertThat(rewritten).containsExactly("a/B");
@@ -74,7 +75,8 @@ class StaticsTransformerTest {
                 (n, bytes, fallbacks) -> null, gap -> {});
         String name = Flag.class.getName().replace('.', '/');
         try (var in = Flag.class.getResourceAsStream("/" + name + ".class")) {
-            transformer.rewrite(new StaticsTransformer.Origin(Flag.class.getClassLoader(), Part.LIBRARY, isUnderTest, ""),
+            transformer.rewrite(
+                    new StaticsTransformer.Origin(Flag.class.getClassLoader(), Part.LIBRARY, isUnderTest, ""),
                     name,
                     false, in.readAllBytes());
         }
@@ -88,6 +90,7 @@ class StaticsTransformerTest {
                 (n, bytes, fallbacks) -> {
                     rewritten.add(n);
                     return new byte[] {9};
-                }, gap -> {}).rewrite(new StaticsTransformer.Origin(null, Part.LIBRARY, true, ""), name, false, classFile);
+                }, gap -> {})
+                .rewrite(new StaticsTransformer.Origin(null, Part.LIBRARY, true, ""), name, false, classFile);
     }
 }

@@ -30,7 +30,8 @@ public record HandlingSurvey(List<Site> sites, Map<String, Long> costs, List<Str
      * @param effects the expected side effects for each of these calls, as a plan has them
      * @param tests   the IDs of the tests and containers that have reached it
      */
-    public record Site(long id, SystemCall call, StackTraceElement place, boolean isInBackground, List<Integer> numbers, List<String> effects,
+    public record Site(long id, SystemCall call, StackTraceElement place, boolean isInBackground, List<Integer> numbers,
+            List<String> effects,
             List<String> tests) {
     }
 

@@ -79,7 +79,8 @@ public final class DiskFaults {
         CallError error = world.calls().errorOfFile(SystemCall.OPEN_INPUT, path).orElse(null);
         if (error == CallError.ENOENT) {
             var _ = disk.unlink(path, now);
-        } else if (error == CallError.TRUNCATED && disk.open(path, OpenFlags.O_WRONLY, 0, now).file() instanceof OpenFile file) {
+        } else if (error == CallError.TRUNCATED
+                && disk.open(path, OpenFlags.O_WRONLY, 0, now).file() instanceof OpenFile file) {
             var _ = file.truncate(file.inode().size() / 2, now);
         }
         return error == null ? 0 : errnoOf(error, SystemCall.OPEN_INPUT, path);
@@ -118,7 +119,8 @@ public final class DiskFaults {
     void opened(Object handle, @Nullable OpenFile file) {
         if (world.calls().failsAnyCall()) {
             world.calls().opened(handle,
-                    file == null || file.inode().isDirectory() ? Calls.DIRECTORY : "file [" + file.name().replaceFirst(".*/(?=.)", "") + "]");
+                    file == null || file.inode().isDirectory() ? Calls.DIRECTORY
+                            : "file [" + file.name().replaceFirst(".*/(?=.)", "") + "]");
         }
     }
 

@@ -134,7 +134,8 @@ final class TcpSocket implements InetSocket, StreamSocket {
         InetSocketAddress remote = new InetSocketAddress(Addresses.reachable(address), port);
         Errno error = hasCallErrors() && (!sockets.isOwn(requested) || sockets.context.calls().failsAnyCall())
                 ? sockets.errorOf(SystemCall.CONNECT, "to " + sockets.name(remote), peerAt(remote))
-                        .map(own -> Errno.valueOf(own.name())).orElse(null) : null;
+                        .map(own -> Errno.valueOf(own.name())).orElse(null)
+                : null;
         if (error != null && error != Errno.ECONNREFUSED && error != Errno.EHOSTUNREACH) {
             throw new ErrnoException(error);
         }

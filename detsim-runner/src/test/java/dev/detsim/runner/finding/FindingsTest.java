@@ -56,7 +56,8 @@ class FindingsTest {
         }
 
         Bug.Handling bug() {
-            return FailureIdentity.of(TEST).of(new HandlingBug(oracle, isFailure, PLACE, CallError.IO_ERROR, false, List.of()));
+            return FailureIdentity.of(TEST)
+                    .of(new HandlingBug(oracle, isFailure, PLACE, CallError.IO_ERROR, false, List.of()));
         }
     }
 

@@ -124,7 +124,8 @@ final class BackgroundWork {
         boolean isRunning = entry.isEmpty() ? thread.linked : recurs() || residents().findAny().isPresent();
         stateOfPort = listener.isClosed() ? Optional.of("is closed")
                 : !isRunning ? Optional.of("is still open, but its thread has ended")
-                        : Optional.of("has a connection that waits").filter(_ -> isAccepting && listener.hasWaitingConnection());
+                        : Optional.of("has a connection that waits")
+                                .filter(_ -> isAccepting && listener.hasWaitingConnection());
         return stateOfPort.isEmpty() || accept.get().isFollowed();
     }
 

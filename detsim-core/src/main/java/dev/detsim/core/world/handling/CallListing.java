@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** Lists the calls of the main code that can get a fault, also those that a library makes for it. This class only observes, so the run keeps its trace hash. */
 public sealed class CallListing implements Calls, TestLog.Observer permits ErrorHandling {
     /** The files of the JVM and of the operating system. */
-    private static final List<String> SYSTEM_FILES = List.of("/dev/", "/proc/", "/sys/", System.getProperty("java.home"));
+    private static final List<String> SYSTEM_FILES =
+            List.of("/dev/", "/proc/", "/sys/", System.getProperty("java.home"));
 
     final Threads threads;
     final MainCode code;

@@ -56,7 +56,8 @@ final class CaseObserver extends ProgramObserver {
 
     /** Clears an injected interrupt once its call has ended, so that it does not disturb the test's closing calls too. */
     void mayBeBackInTest() {
-        if (judge.interrupts.isPending() && run.observe(thread -> Optional.of(judge.interrupts.mayBeBack(thread))).orElse(false)) {
+        if (judge.interrupts.isPending()
+                && run.observe(thread -> Optional.of(judge.interrupts.mayBeBack(thread))).orElse(false)) {
             var _ = Thread.interrupted();
         }
     }

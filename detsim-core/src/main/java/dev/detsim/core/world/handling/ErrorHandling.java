@@ -91,7 +91,8 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     /** Returns whether a call has to be listed, may get the plan's fault, or may repeat the call that has got it. */
     boolean mayFail(SystemCall call) {
         return planned.isEmpty() || (planned.get().call().equals(call.word()) && (error == null
-                || (!call.errors().isEmpty() && (!errors.isEmpty() || !isRepeated || (call.isOfDisk() && !error.isMadeUp)))));
+                || (!call.errors().isEmpty()
+                        && (!errors.isEmpty() || !isRepeated || (call.isOfDisk() && !error.isMadeUp)))));
     }
 
     @Override
@@ -341,7 +342,8 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     @Override
     public HandlingSurvey surveyed() {
         var sites = calls.sites(sample -> comparison.expectedAt(sample.step(), sample.nanos()));
-        return new HandlingSurvey(sites, calls.costs(), planned.isEmpty() ? judge.usual() : judge.watch.keys(), calls.outputs(),
+        return new HandlingSurvey(sites, calls.costs(), planned.isEmpty() ? judge.usual() : judge.watch.keys(),
+                calls.outputs(),
                 comparison.opaque(),
                 Optional.ofNullable(error).filter(_ -> isOver).map(path -> judge.injection(path, isRepeated)));
     }
@@ -349,7 +351,8 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     /** Returns a run with the verdict of the plan's oracle in place of the test's own. A run without an error keeps its verdict. */
     public RunResult judged(RunResult run) {
         if (internalError != null) {
-            return run.failedBy(new IllegalStateException("internal error in the search of error handling", internalError));
+            return run.failedBy(
+                    new IllegalStateException("internal error in the search of error handling", internalError));
         }
         return planned.map(own -> judge.verdict(run, own)).orElse(run);
     }

@@ -198,8 +198,9 @@ final class ErrorPath {
         }
         OwnStack own = code.of(thrown);
         boolean isReplacement = last().map(handler -> own.main().stream().anyMatch(handler::contains))
-                .orElseGet(() -> first == null ? (isDelegated || !planned.error().isThrown() || thrown instanceof IOException
-                        || call == SystemCall.RESOLVE) && isInCall(own)
+                .orElseGet(() -> first == null
+                        ? (isDelegated || !planned.error().isThrown() || thrown instanceof IOException
+                                || call == SystemCall.RESOLVE) && isInCall(own)
                         : isTranslation(own));
         if (isReplacement) {
             replacements.add(thrown);
@@ -239,7 +240,8 @@ final class ErrorPath {
     /** Returns whether an object is its exception, or one that has replaced it. This calls no method of the program. */
     @SuppressWarnings("ReferenceEquality")
     boolean is(Object object) {
-        return object instanceof Throwable && (object == first || replacements.stream().anyMatch(known -> known == object));
+        return object instanceof Throwable
+                && (object == first || replacements.stream().anyMatch(known -> known == object));
     }
 
     /** Notes a warning or an error in a log, with its exception or null. */
@@ -267,6 +269,7 @@ final class ErrorPath {
     /** Returns the line of the handler that has ended the error, or else that of its task, or of the call. */
     StackTraceElement place() {
         return absorber().map(handler -> handler.frame)
-                .orElseGet(() -> isInFuture || (isUncaught && call == SystemCall.CALLBACK) ? stack.main().getLast() : stack.place());
+                .orElseGet(() -> isInFuture || (isUncaught && call == SystemCall.CALLBACK) ? stack.main().getLast()
+                        : stack.place());
     }
 }

@@ -165,8 +165,9 @@ final class HandlingJudge {
         var verdicts = new Verdicts(path, expected);
         BooleanSupplier isKept = () -> new Reachability(threads).leadsTo(tests.held(path), path::is);
         var outcome = new OutcomeOracle(code, path, isKept, verdicts);
-        watch.work().filter(BackgroundWork::hasStopped).ifPresent(own -> new StopOracle(own, this::isUsual, path, verdicts)
-                .judge(path.hasOwnHandler || path.hasReachedCallback || refusesCalls()));
+        watch.work().filter(BackgroundWork::hasStopped)
+                .ifPresent(own -> new StopOracle(own, this::isUsual, path, verdicts)
+                        .judge(path.hasOwnHandler || path.hasReachedCallback || refusesCalls()));
         crashes.judge(path, verdicts);
         retries.judge(path, hasPassed(), verdicts);
         interrupts.judge(path, verdicts);

@@ -100,7 +100,8 @@ final class LeakOracle {
         var owners = isOfFailedCall(resource, error) ? resource.ownerAt(error.stack).stream().toList()
                 : resource.stack.main();
         return (resource.kind != Kind.THREAD
-                && owners.stream().anyMatch(owner -> running.stream().anyMatch(now -> OwnStack.isSameMethod(now, owner))))
+                && owners.stream()
+                        .anyMatch(owner -> running.stream().anyMatch(now -> OwnStack.isSameMethod(now, owner))))
                 || (resource.kind == Kind.SOCKET && threads.list().stream()
                         .anyMatch(thread -> thread.awaitsDevice && thread.number > resource.thread.number
                                 && code.of(thread).hasOnlyMain() && !code.of(thread).jdkCall().endsWith("accept")));
@@ -134,7 +135,8 @@ final class LeakOracle {
     private StackTraceElement closerOf(Resource resource, ErrorPath error) {
         boolean isInLaterCall = error.hasReachedCaller() && resource.sequence < error.testCall.orElse(0L);
         var frames = resource.kind.isOftenKept() ? List.<StackTraceElement>of()
-                : isInLaterCall ? error.stack.main().reversed() : hasClosedAll ? error.stack.main() : List.<StackTraceElement>of();
+                : isInLaterCall ? error.stack.main().reversed()
+                        : hasClosedAll ? error.stack.main() : List.<StackTraceElement>of();
         return frames.stream().filter(frame -> resource.stack.main().stream()
                 .anyMatch(opener -> opener.getClassName().equals(frame.getClassName()))).findFirst()
                 .orElseGet(resource.stack::place);

@@ -86,7 +86,8 @@ final class MainCalls {
     void list(SystemCall call, Delegations.Origin origin, BooleanSupplier isInBackground) {
         OwnStack stack = origin.stack();
         var sample = new Sample(count(call, stack), origin.step(), clock.now());
-        Site site = sites.computeIfAbsent(Draws.key(stack.id(), call.name()), _ -> new Site(call, stack, sample, isInBackground.getAsBoolean()));
+        Site site = sites.computeIfAbsent(Draws.key(stack.id(), call.name()),
+                _ -> new Site(call, stack, sample, isInBackground.getAsBoolean()));
         site.middle = Integer.bitCount(++site.visits) == 1 ? sample : site.middle;
         site.last = sample;
         site.tests.add(test);

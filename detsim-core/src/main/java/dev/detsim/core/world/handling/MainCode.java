@@ -104,7 +104,8 @@ final class MainCode {
         }
         return new OwnStack(CallStacks.hash(List.copyOf(hashed)), List.copyOf(main), List.copyOf(own),
                 !main.isEmpty() && !isIntercepted && hashed.getFirst().equals(main.getFirst()), isExempt,
-                isDriver, isReactive, jdkFrame != null && INTERRUPTIBLE.computeIfAbsent(jdkFrame, MainCode::isInterruptible),
+                isDriver, isReactive,
+                jdkFrame != null && INTERRUPTIBLE.computeIfAbsent(jdkFrame, MainCode::isInterruptible),
                 jdkFrame == null ? "" : Location.brief(jdkFrame).replaceFirst("\\(.*", ""), entryOf(frames));
     }
 
@@ -123,7 +124,8 @@ final class MainCode {
             var callback = frames.getFirst();
             // A bridge method has the name of the method that it calls.
             return Optional.of(of(frames.stream().dropWhile(frame -> OwnStack.isSameMethod(frame, callback))
-                    .toArray(StackTraceElement[]::new))).filter(stack -> isTest(callback.getClassName()) && stack.isOfMain())
+                    .toArray(StackTraceElement[]::new)))
+                    .filter(stack -> isTest(callback.getClassName()) && stack.isOfMain())
                     .map(stack -> stack.calling(Location.method(callback)));
         });
     }

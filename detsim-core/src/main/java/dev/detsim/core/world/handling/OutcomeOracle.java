@@ -34,7 +34,8 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
 
     private boolean isTold() {
         return error.hasReachedCaller() || error.hasReachedOtherThread || error.hasReachedCallback
-                || (error.isUncaught && !error.isInFuture && !(error.hasEndedThread && error.call == SystemCall.CALLBACK))
+                || (error.isUncaught && !error.isInFuture
+                        && !(error.hasEndedThread && error.call == SystemCall.CALLBACK))
                 || isKept.getAsBoolean();
     }
 
@@ -55,8 +56,9 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
     }
 
     private boolean isUnexplained(Throwable failure, OwnStack stack) {
-        boolean mustBeTold = (error.call == SystemCall.CALLBACK && error.absorber().isEmpty()) || error.call == SystemCall.JDBC
-                || (error.call.isOfDisk() && error.call != SystemCall.UNLINK);
+        boolean mustBeTold =
+                (error.call == SystemCall.CALLBACK && error.absorber().isEmpty()) || error.call == SystemCall.JDBC
+                        || (error.call.isOfDisk() && error.call != SystemCall.UNLINK);
         if (!mustBeTold || !error.planned.isOnce() || UNNOTICEABLE.contains(error.planned.error())
                 || error.hasReachedCaller() || error.isIn(failure) || isOfSameCall(stack)) {
             return false;

@@ -62,7 +62,8 @@ record OwnStack(long id, List<StackTraceElement> main, List<StackTraceElement> o
 
     /** Returns this stack as that of a call of a callback. */
     OwnStack calling(String callback) {
-        return new OwnStack(Draws.key(id, callback), main, own, isInMain, isExempt, isDriver, isReactive, false, "", entry);
+        return new OwnStack(Draws.key(id, callback), main, own, isInMain, isExempt, isDriver, isReactive, false, "",
+                entry);
     }
 
     /** Returns whether two frames are in the same method. */

@@ -53,14 +53,16 @@ sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
 
     /** Returns the stack of a thread that waits in a method which an interrupt ends. */
     final Optional<OwnStack> waitOf(SimThread thread) {
-        return thread.awaitsDevice ? Optional.empty() : Optional.of(listing.code.here()).filter(OwnStack::isInterruptible);
+        return thread.awaitsDevice ? Optional.empty()
+                : Optional.of(listing.code.here()).filter(OwnStack::isInterruptible);
     }
 
     /** A callback throws when it has done its work, so that the test fails only if the main code then leaves out other work. */
     @Override
     @SuppressWarnings("ReferenceEquality")
     public void returns(String method) {
-        if (exhausted[slotOf(method)] != method && offer(SystemCall.CALLBACK, method, _ -> isDue(method) ? listing.code.belowCallback() : Optional.empty())) {
+        if (exhausted[slotOf(method)] != method && offer(SystemCall.CALLBACK, method,
+                _ -> isDue(method) ? listing.code.belowCallback() : Optional.empty())) {
             throw new RuntimeException(CallError.EXCEPTION.message());
         }
     }

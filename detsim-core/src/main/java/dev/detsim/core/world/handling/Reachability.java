@@ -49,7 +49,8 @@ record Reachability(Threads threads) {
         closed.forEach(object -> barriers.computeIfAbsent(object.getClass(), _ -> new ArrayList<>()).add(object));
         var left = new ArrayList<>(resources);
         return new DetsimHeapWalk(object -> {
-            if (left.isEmpty() || barriers.getOrDefault(object.getClass(), List.of()).stream().anyMatch(each -> each == object)) {
+            if (left.isEmpty()
+                    || barriers.getOrDefault(object.getClass(), List.of()).stream().anyMatch(each -> each == object)) {
                 return false;
             }
             left.removeIf(resource -> resource.isBehind(object) && found.add(resource));

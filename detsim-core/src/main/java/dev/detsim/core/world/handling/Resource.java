@@ -89,6 +89,7 @@ final class Resource {
             depth++;
         }
         return Optional.of(opened.get(depth)).filter(
-                _ -> stack.callers().equals(error.callers()) && OwnStack.isSameMethod(opened.getFirst(), failed.getFirst()));
+                _ -> stack.callers().equals(error.callers())
+                        && OwnStack.isSameMethod(opened.getFirst(), failed.getFirst()));
     }
 }

@@ -22,7 +22,8 @@ record StopOracle(BackgroundWork work, Predicate<String> isUsual, ErrorPath erro
         // The threads of a single connection are meant to end with it. A client library can connect again.
         boolean isOfConnection =
                 (error.call == SystemCall.SEND || error.call == SystemCall.RECEIVE) && !error.isOfClient();
-        if (!error.stack.hasOnlyMain() || error.hasReachedOtherThread || (isOfConnection && !(isPeriodic && error.hasLeftMainCode()))) {
+        if (!error.stack.hasOnlyMain() || error.hasReachedOtherThread
+                || (isOfConnection && !(isPeriodic && error.hasLeftMainCode()))) {
             return;
         }
         var entry = error.stack.main().getLast();
@@ -30,7 +31,8 @@ record StopOracle(BackgroundWork work, Predicate<String> isUsual, ErrorPath erro
                 isPeriodic || error.call.isOfDisk() || (error.isOfClient() && error.peer == Calls.Peer.REMOTE_SERVER);
         verdicts.add(HandlingOracle.THREAD, isSevere && !isKnown,
                 error.absorber().map(handler -> handler.frame).orElseGet(this::loop),
-                isPeriodic ? "%s never runs again. Without the fault, it keeps recurring".formatted(Location.brief(entry))
+                isPeriodic
+                        ? "%s never runs again. Without the fault, it keeps recurring".formatted(Location.brief(entry))
                         : "the thread [%s] has left its loop at %s, and no thread replaces it"
                                 .formatted(error.thread.name(), Location.brief(loop())));
     }

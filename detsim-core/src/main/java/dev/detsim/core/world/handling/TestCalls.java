@@ -68,7 +68,8 @@ final class TestCalls {
         }
 
         String key() {
-            return "closes " + receiver.getClass().getName().replaceFirst("\\$(\\$|Mockito|Proxy).*", "") + "." + callee;
+            return "closes " + receiver.getClass().getName().replaceFirst("\\$(\\$|Mockito|Proxy).*", "") + "."
+                    + callee;
         }
     }
 
@@ -171,7 +172,8 @@ final class TestCalls {
     /** Returns the keys of the closing calls, in a run without a fault. */
     Stream<String> closingKeys() {
         var byClass = new LinkedHashMap<String, List<Use>>();
-        uses().forEach(use -> byClass.computeIfAbsent(use.receiver.getClass().getName(), _ -> new ArrayList<>()).add(use));
+        uses().forEach(
+                use -> byClass.computeIfAbsent(use.receiver.getClass().getName(), _ -> new ArrayList<>()).add(use));
         return byClass.values().stream()
                 .flatMap(ofClass -> ofClass.stream().filter(use -> mayClose(use) && isClosing(use, ofClass)))
                 .map(Use::key);
@@ -187,12 +189,13 @@ final class TestCalls {
                 && sites.values().stream().noneMatch(site -> site.calls >= HOT && site.sequence > last.sequence
                         && site.receiver != null && site.receiver.getClass() == last.receiver.getClass())
                 && all.stream().noneMatch(other -> other != last && other.receiver == last.receiver
-                && (other.sequence > last.sequence || other.callee.equals(last.callee)));
+                        && (other.sequence > last.sequence || other.callee.equals(last.callee)));
     }
 
     /** Returns the objects that have had their closing call. The call that has failed counts only if it is {@code close}. */
     List<Object> closed(Predicate<String> isUsual, long failedCall) {
         return uses().filter(use -> use.isClose()
-                || (use.sequence != failedCall && mayClose(use) && isUsual.test(use.key()))).map(Use::receiver).toList();
+                || (use.sequence != failedCall && mayClose(use) && isUsual.test(use.key()))).map(Use::receiver)
+                .toList();
     }
 }

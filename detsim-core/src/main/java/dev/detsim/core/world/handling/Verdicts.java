@@ -64,7 +64,9 @@ final class Verdicts {
         after.stream().skip(1).forEach(line -> details.add("         " + line));
         // A cache that drops an entry after an error does so in each of its handlers.
         boolean isOfClass =
-                oracle == HandlingOracle.LEFTOVER || ((oracle == HandlingOracle.RESULT || oracle == HandlingOracle.SILENCE) && error.absorber().isPresent());
+                oracle == HandlingOracle.LEFTOVER
+                        || ((oracle == HandlingOracle.RESULT || oracle == HandlingOracle.SILENCE)
+                                && error.absorber().isPresent());
         bugs.add(new HandlingBug(oracle, isStrong && canFail(oracle), place, error.planned.error().noun(),
                 isOfClass, List.copyOf(details)));
     }

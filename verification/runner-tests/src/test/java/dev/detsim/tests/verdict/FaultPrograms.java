@@ -42,7 +42,8 @@ final class FaultPrograms {
     static String greeting(int port, boolean isCorrect) throws IOException {
         try (var socket = connect(port, 5_000)) {
             String line =
-                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8)).readLine();
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
+                            .readLine();
             if (line == null && isCorrect) {
                 throw new IOException("no greeting");
             }

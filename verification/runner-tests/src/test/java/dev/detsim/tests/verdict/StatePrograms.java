@@ -224,7 +224,8 @@ final class StatePrograms {
     /** Makes three attempts for each file, and returns whether all are saved. */
     static CompletableFuture<Boolean> saveAll(List<Path> files) {
         return CompletableFuture.supplyAsync(
-                () -> files.stream().filter(file -> trySave(file) || trySave(file) || trySave(file)).count() == files.size());
+                () -> files.stream().filter(file -> trySave(file) || trySave(file) || trySave(file)).count() == files
+                        .size());
     }
 
     private static boolean trySave(Path file) {
