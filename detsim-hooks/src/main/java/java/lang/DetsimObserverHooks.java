@@ -46,8 +46,8 @@ public final class DetsimObserverHooks {
     /** Called at the end of a method of the main code that could be a task. */
     @ForceInline
     public static void mainReturns(String method) {
-        if (DetsimObserver.worlds != 0 && DetsimObserver.current() instanceof DetsimObserver observer
-                && observer.followsMainCode) {
+        DetsimObserver observer = DetsimObserver.worlds == 0 ? null : DetsimObserver.current();
+        if (observer != null && observer.followsMainCode) {
             observer.returns(method);
         }
     }
