@@ -56,8 +56,8 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
     }
 
     private boolean isUnexplained(Throwable failure, OwnStack stack) {
-        boolean mustBeTold =
-                (error.call == SystemCall.CALLBACK && error.absorber().isEmpty()) || error.call == SystemCall.JDBC
+        // A library or a handler that catches the exception of a callback may rightly fail the request.
+        boolean mustBeTold = (error.call == SystemCall.CALLBACK && error.isUncaught) || error.call == SystemCall.JDBC
                         || (error.call.isOfDisk() && error.call != SystemCall.UNLINK);
         if (!mustBeTold || !error.planned.isOnce() || UNNOTICEABLE.contains(error.planned.error())
                 || error.hasReachedCaller() || error.isIn(failure) || isOfSameCall(stack)) {

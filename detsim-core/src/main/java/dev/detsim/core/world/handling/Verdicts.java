@@ -67,12 +67,12 @@ final class Verdicts {
                 oracle == HandlingOracle.LEFTOVER
                         || ((oracle == HandlingOracle.RESULT || oracle == HandlingOracle.SILENCE)
                                 && error.absorber().isPresent());
-        bugs.add(new HandlingBug(oracle, isStrong && canFail(oracle), place, error.planned.error().noun(),
+        bugs.add(new HandlingBug(oracle, isStrong && canFail(), place, error.planned.error().noun(),
                 isOfClass, List.copyOf(details)));
     }
 
-    /** A finding fails the build only after a fault with which its oracle has proved right in nine of ten cases. */
-    private boolean canFail(HandlingOracle oracle) {
+    /** Too few findings of the other faults have been judged to let them fail a build. */
+    private boolean canFail() {
         return error.call.errors().contains(error.planned.error());
     }
 

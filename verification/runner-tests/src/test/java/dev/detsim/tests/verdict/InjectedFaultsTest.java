@@ -122,6 +122,7 @@ class InjectedFaultsTest {
 
     /** This also runs the hooks that only observe. */
     @Test
+    @SuppressWarnings("LockNotBeforeTry")
     void aCallbackThrowsAfterItsWork() {
         assertThat(injecting("callback", "call", "EXCEPTION", () -> {
             var events = new ArrayList<String>();

@@ -23,6 +23,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** The main code of {@link ObservedStateTest}. No pattern in its bytecode tells the broken programs from the correct ones. */
 @SuppressWarnings({"CatchAndPrintStackTrace", "FutureReturnValueIgnored"})
@@ -224,7 +225,7 @@ final class StatePrograms {
     /** Makes three attempts for each file, and returns whether all are saved. */
     static CompletableFuture<Boolean> saveAll(List<Path> files) {
         return CompletableFuture.supplyAsync(
-                () -> files.stream().filter(file -> trySave(file) || trySave(file) || trySave(file)).count() == files
+                () -> files.stream().filter(file -> IntStream.range(0, 3).anyMatch(_ -> trySave(file))).count() == files
                         .size());
     }
 
