@@ -122,10 +122,14 @@ final class BackgroundWork {
         }
         Calls.Listener listener = accept.get().listener();
         boolean isRunning = entry.isEmpty() ? thread.linked : recurs() || residents().findAny().isPresent();
-        stateOfPort = listener.isClosed() ? Optional.of("is closed")
-                : !isRunning ? Optional.of("is still open, but its thread has ended")
-                        : Optional.of("has a connection that waits")
-                                .filter(_ -> isAccepting && listener.hasWaitingConnection());
+        if (listener.isClosed()) {
+            stateOfPort = Optional.of("is closed");
+        } else if (listener.hasWaitingConnection() && thread.linked && (isAccepting || !isRunning)) {
+            stateOfPort = Optional.of("has a connection that waits");
+        } else {
+            stateOfPort = Optional.of("is still open, but its thread has " + (thread.linked ? "left it" : "ended"))
+                    .filter(_ -> !isRunning);
+        }
         return stateOfPort.isEmpty() || accept.get().isFollowed();
     }
 

@@ -194,7 +194,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     @Override
     public void hasTimeout(long nanos) {
         if (needsTimeouts()) {
-            note(_ -> judge.hangs.hasTimeout(code.here(), nanos));
+            note(thread -> judge.hangs.hasSocketTimeout(thread, nanos));
         }
     }
 
@@ -238,7 +238,11 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     @Override
     public void created(SimThread started) {
         super.created(started);
-        note(thread -> judge.leaks.resources.started(started, thread, code.here()));
+        note(thread -> {
+            OwnStack stack = code.here();
+            judge.leaks.resources.started(started, thread, stack);
+            judge.hangs.starts(stack, started);
+        });
     }
 
     @Override

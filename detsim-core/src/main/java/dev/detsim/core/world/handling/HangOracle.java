@@ -2,6 +2,7 @@ package dev.detsim.core.world.handling;
 
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.vm.SimThread;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -20,6 +21,7 @@ final class HangOracle {
     private final MainCode code;
     /** The longest timeout in each call of a test, by the lines of the test. */
     private final Map<List<StackTraceElement>, Long> timeouts = new LinkedHashMap<>();
+    private final Map<Integer, OwnStack> starters = new HashMap<>(); // never iterated
 
     HangOracle(MainCode code) {
         this.code = code;
@@ -30,6 +32,19 @@ final class HangOracle {
         if (stack.isOfMain()) {
             timeouts.merge(stack.callers(), nanos, Math::max);
         }
+    }
+
+    /** Notes the stack that starts a thread. */
+    void starts(OwnStack starter, SimThread started) {
+        if (starter.isOfMain()) {
+            starters.put(started.number, starter);
+        }
+    }
+
+    /** Notes the timeout of a socket. A call can leave its connection attempts to threads that it starts. */
+    void hasSocketTimeout(SimThread thread, long nanos) {
+        OwnStack stack = code.here();
+        hasTimeout(stack.callers().isEmpty() ? starters.getOrDefault(thread.number, stack) : stack, nanos);
     }
 
     /** Returns a delay that is longer than the timeouts so far. */

@@ -6,6 +6,7 @@ import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.SystemCall;
 import java.util.Set;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -56,9 +57,11 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
     }
 
     private boolean isUnexplained(Throwable failure, OwnStack stack) {
-        // A library or a handler that catches the exception of a callback may rightly fail the request.
-        boolean mustBeTold = (error.call == SystemCall.CALLBACK && error.isUncaught) || error.call == SystemCall.JDBC
-                        || (error.call.isOfDisk() && error.call != SystemCall.UNLINK);
+        // Code that catches the exception of a callback may rightly fail the request, but must not leave its future open.
+        boolean mustBeTold = (error.call == SystemCall.CALLBACK
+                && (error.isUncaught || CauseChain.root(failure) instanceof TimeoutException))
+                || error.call == SystemCall.JDBC
+                || (error.call.isOfDisk() && error.call != SystemCall.UNLINK);
         if (!mustBeTold || !error.planned.isOnce() || UNNOTICEABLE.contains(error.planned.error())
                 || error.hasReachedCaller() || error.isIn(failure) || isOfSameCall(stack)) {
             return false;

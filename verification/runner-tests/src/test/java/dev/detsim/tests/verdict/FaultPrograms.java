@@ -17,7 +17,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 
@@ -76,6 +79,18 @@ final class FaultPrograms {
     /** Its timeout covers only the connection, and not the first reply. */
     static int handshake(int port) throws IOException {
         try (var socket = connect(port, 0)) {
+            return socket.getInputStream().read();
+        }
+    }
+
+    /** Another thread connects for it. */
+    static int handshakeAfterRace(int port) throws IOException, InterruptedException, ExecutionException {
+        var connecting = new FutureTask<>(() -> connect(port, 0));
+        Thread.ofPlatform().start(connecting);
+        while (!connecting.isDone()) {
+            LockSupport.parkNanos(1_000_000);
+        }
+        try (var socket = connecting.get()) {
             return socket.getInputStream().read();
         }
     }

@@ -67,6 +67,11 @@ final class FaultSamples {
     }
 
     @Test
+    void outlastsTheTimeoutOfItsHelper() throws Exception {
+        assertEquals('h', FaultPrograms.handshakeAfterRace(server()));
+    }
+
+    @Test
     void correctWithoutTimeout() throws IOException {
         assertEquals('h', FaultPrograms.receive(server()));
     }

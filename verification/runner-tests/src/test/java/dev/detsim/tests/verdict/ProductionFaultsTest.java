@@ -27,6 +27,7 @@ class ProductionFaultsTest {
         "spinsAtTheEnd, skipLine, a failing call is retried without a pause",
         "needsOneRead, header, the result is wrong after a short read",
         "outlastsItsTimeout, handshake, a call never returns after a peer's silence",
+        "outlastsTheTimeoutOfItsHelper, handshakeAfterRace, a call never returns after a peer's silence",
         "blocksInAWrite, upload, a call never returns after a peer's silence",
         "leaksAfterALookup, knock, a file or connection stays open after an I/O error",
         "losesAnInterrupt, take, an interrupt is lost",
