@@ -115,7 +115,9 @@ final class LeakOracle {
                     .orElseGet(() -> closerOf(resource, error));
             String origin = Verdicts.frames(resource.stack.main());
             if (resource.kind == Kind.LOCK) {
-                verdicts.add(HandlingOracle.LOCK, resource.what.equals("lock"), place,
+                // A call that has returned may hold a lock for a later call, which a failing test has not reached.
+                boolean isCertain = error.hasLeftMainCode() || hasClosedAll || error.stack.callers().isEmpty();
+                verdicts.add(HandlingOracle.LOCK, resource.what.equals("lock") && isCertain, place,
                         "the thread [%s] never releases the %s. It was acquired at %s".formatted(error.thread.name(),
                                 resource.what, origin));
             } else if (left.contains(resource) && resource.kind.isOftenKept()) {
