@@ -91,7 +91,7 @@ final class BackgroundWork {
     /** A thread that waits for a peer or for a lock may be in a single job that the paused test keeps from ending. */
     private boolean waitsForWork(SimThread resident) {
         OwnStack stack = code.of(resident);
-        return stack.isOfMain() && !DetsimVirtualThreads.get().isEntering(resident)
+        return stack.isOfMain() && !resident.isEnteringMonitor()
                 && !stack.jdkCall().matches(".*Lock\\.lock.*")
                 && (!resident.awaitsDevice || stack.jdkCall().contains("Selector"));
     }

@@ -51,7 +51,7 @@ final class Resource {
     boolean isOpen() {
         return thread.process.alive() && switch (name) {
             case JdbcConnections.Handle handle -> handle.state != JdbcConnections.State.CLOSED;
-            case SimThread started -> started.linked && !DetsimVirtualThreads.get().isNew(started);
+            case SimThread started -> started.linked && started.hasRun();
             default -> true;
         };
     }

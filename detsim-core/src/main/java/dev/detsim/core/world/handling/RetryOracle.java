@@ -44,7 +44,7 @@ final class RetryOracle {
     }
 
     private void count(Object next, long now) {
-        if (!next.equals(subject)) {
+        if (next != subject && !(next instanceof String name && name.equals(subject))) {
             subject = next;
             repeats = 0;
             since = now;
