@@ -81,11 +81,9 @@ final class Delegations {
     }
 
     /** Returns whether the main code has started a thread, and nothing else has handed it work since. A new client's thread has no request yet. */
-    @SuppressWarnings("ReferenceEquality") // Steps cannot tell, because a case sees fewer of them than the run that has listed its call.
     private boolean isOnlyStarted(SimThread worker) {
-        return starters.originOf(worker).map(Origin::stack).filter(OwnStack::isOfMain)
-                .filter(start -> wakers.originOf(worker).filter(latest -> latest.stack == start).isPresent())
-                .isPresent();
+        Optional<OperationTracker.Step> start = starters.originOf(worker).flatMap(Origin::step);
+        return start.isPresent() && start.equals(wakers.originOf(worker).flatMap(Origin::step));
     }
 
     @SuppressWarnings("ReferenceEquality")

@@ -29,9 +29,13 @@ final class Resources {
         this.tests = tests;
     }
 
-    /** Notes that a thread opens a file, a directory or a socket. Native code keeps its descriptors where no field shows them. */
+    /**
+     * Notes that a thread opens a file, a directory or a socket. Native code keeps its descriptors where no field shows them. A driver that
+     * loses its socket in a failed handshake has a bug that the main code cannot fix.
+     */
     void opened(Object handle, String what, SimThread thread, OwnStack stack) {
-        if (stack.isOfMain() && !stack.jdkCall().isEmpty()) {
+        if (stack.isOfMain() && !stack.jdkCall().isEmpty()
+                && !(what.equals(Calls.SOCKET) && stack.isInLibrary())) {
             add(what.equals(Calls.SOCKET) ? Kind.SOCKET : what.equals(Calls.DIRECTORY) ? Kind.DIRECTORY : Kind.FILE,
                     what, handle, thread, stack);
         }
