@@ -1,13 +1,9 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
-import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
-/**
- * The hooks that report to a world's {@link DetsimObserver}. None is a scheduling point. Those in the project's code are not inlined, because
- * C1 would enlarge its stack frames, and a recursion would overflow earlier.
- */
+/** The hooks that report to a world's {@link DetsimObserver}. None is a scheduling point. */
 public final class DetsimObserverHooks {
     private static final String PERMIT = "permit";
     private static final String READ_LOCK = "read lock";
@@ -16,7 +12,6 @@ public final class DetsimObserverHooks {
     }
 
     /** Called before a call in the tests. The receiver is null for a static method or a constructor. */
-    @DontInline
     public static void calls(@Nullable Object receiver, String site) {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null) {
@@ -25,7 +20,6 @@ public final class DetsimObserverHooks {
     }
 
     /** Called with the result of such a call. */
-    @DontInline
     public static void gets(@Nullable Object result, String site) {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null && result != null) {
@@ -34,7 +28,6 @@ public final class DetsimObserverHooks {
     }
 
     /** Called with an argument of a method of the tests that may be an exception. */
-    @DontInline
     public static void isTold(@Nullable Object argument) {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null && argument instanceof Throwable thrown) {
@@ -43,7 +36,6 @@ public final class DetsimObserverHooks {
     }
 
     /** Called at the end of a method of the tests that could be a callback. */
-    @DontInline
     public static void testReturns(String method) {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null) {
@@ -54,14 +46,7 @@ public final class DetsimObserverHooks {
     /** Called at the end of a method of the main code that could be a task. */
     @ForceInline
     public static void mainReturns(String method) {
-        if (DetsimObserver.worlds != 0) {
-            reportMainReturn(method);
-        }
-    }
-
-    @DontInline
-    private static void reportMainReturn(String method) {
-        DetsimObserver observer = DetsimObserver.current();
+        DetsimObserver observer = DetsimObserver.worlds == 0 ? null : DetsimObserver.current();
         if (observer != null && observer.followsMainCode) {
             observer.returns(method);
         }

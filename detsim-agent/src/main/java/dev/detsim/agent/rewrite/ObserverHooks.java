@@ -60,15 +60,27 @@ public final class ObserverHooks {
     /** Inserts the hooks into a method, and returns whether it has changed. */
     public static boolean insert(ClassNode type, MethodNode method, Part part) {
         var hooks = new ObserverHooks(type, method);
-        if (part == Part.TESTS) {
+        boolean isObserved = part != Part.LIBRARY && !hooks.isRecursive();
+        if (isObserved && part == Part.TESTS) {
             hooks.aroundCalls();
             hooks.atExceptionArguments();
         }
-        if (part != Part.LIBRARY && hooks.mayBeCallback()) {
+        if (isObserved && hooks.mayBeCallback()) {
             hooks.beforeReturns(part == Part.TESTS ? "testReturns" : "mainReturns");
         }
         hooks.beforeJdbcCalls();
         return hooks.code.isChanged();
+    }
+
+    /** With the hooks, a compiled recursion would overflow its stack at about half the depth. */
+    private boolean isRecursive() {
+        for (AbstractInsnNode instruction : method.instructions) {
+            if (instruction instanceof MethodInsnNode call && call.owner.equals(type.name)
+                    && call.name.equals(method.name) && call.desc.equals(method.desc)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void beforeJdbcCalls() {
