@@ -29,6 +29,10 @@ class TableEffectsTest {
 
     static final class Samples {
         private static TablePrograms service(Sim sim) throws Exception {
+            return new TablePrograms(database(sim));
+        }
+
+        private static PGSimpleDataSource database(Sim sim) throws Exception {
             Postgres db = Postgres.start(sim, "db");
             Sql.run(db, "create table account as select id, 0 balance from generate_series(1, 2) id;"
                     + " create table outbox (id int primary key); create table event (id int)");
@@ -36,7 +40,7 @@ class TableEffectsTest {
             source.setUrl(db.jdbcUrl());
             source.setUser(db.user());
             source.setPassword(db.password());
-            return new TablePrograms(source);
+            return source;
         }
 
         @Simulation
@@ -72,7 +76,10 @@ class TableEffectsTest {
         /** A report shows only the beginning of this statement. */
         @Simulation
         void upsertsAtLength(Sim sim) throws Exception {
-            service(sim).retries(
+            var source = database(sim);
+            // The server can stop reading a long statement. Without a timeout, the call would never return.
+            source.setSocketTimeout(30);
+            new TablePrograms(source).retries(
                     "insert into outbox values (1" + " + 0".repeat(600) + ") on conflict (id) do update set id = 1");
         }
 
