@@ -23,6 +23,9 @@ public abstract class DetsimObserver {
     /** The running thread is about to block, for at most so many nanoseconds unless they are 0. */
     public abstract void blocks(long timeoutNanos);
 
+    /** The running thread begins a call of a channel that an interrupt ends. */
+    public abstract void entersChannel();
+
     /** Code of the tests is about to make a call. {@code site} has its class, line and callee, as in {@code a.BTest:12 close}. */
     public abstract void calls(@Nullable Object receiver, String site);
 

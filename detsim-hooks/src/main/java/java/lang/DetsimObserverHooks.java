@@ -60,6 +60,14 @@ public final class DetsimObserverHooks {
         }
     }
 
+    /** Head of the part of a channel's call that an interrupt ends. */
+    public static void entersChannel(Object channel) {
+        DetsimObserver observer = DetsimObserver.current();
+        if (observer != null) {
+            observer.entersChannel();
+        }
+    }
+
     /** Passes on the permits that are left after an attempt to take some; negative if it has failed. */
     public static int triedPermits(int left, Object semaphore) {
         acquired(left >= 0, semaphore, PERMIT);

@@ -24,7 +24,7 @@ public final class ObserverHooks {
     private static final String OBJECT_AND_TEXT = "(Ljava/lang/Object;Ljava/lang/String;)V";
     /** The methods of JDBC that need the database, and after whose failure a connection stays usable. */
     private static final Pattern JDBC = Pattern.compile("java/sql/(\\w*Statement\\.execute.*|ResultSet\\.next"
-            + "|Connection\\.(commit|prepare.*)|DriverManager\\.getConnection)|javax/sql/DataSource\\.getConnection");
+            + "|Connection\\.(commit|prepare.*|setAutoCommit|setTransactionIsolation)|DriverManager\\.getConnection)|javax/sql/DataSource\\.getConnection");
     private static final Pattern EXCEPTIONS = Pattern.compile(".*(Throwable|Exception|Error)");
 
     private final ClassNode type;

@@ -66,20 +66,36 @@ public final class EffectProtocols {
             DetsimMode.enterReal();
             try {
                 if (sender == Side.CLIENT) {
+                    if (latest == null) {
+                        sink.atEnd(this::decodeUnanswered);
+                    }
                     latest = sink.request();
                 }
                 if (unknown == null) {
-                    decode(sender, Arrays.copyOfRange(bytes, offset, offset + length));
+                    attempt(() -> decode(sender, Arrays.copyOfRange(bytes, offset, offset + length)));
                 } else if (sender == Side.CLIENT) {
                     reportUnknown();
                 }
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+
+        /** The server of a protocol such as syslog never writes. */
+        private void decodeUnanswered() {
+            if (decoder == null && unknown == null) {
+                attempt(() -> detect(NOTHING));
+            }
+        }
+
+        private void attempt(Runnable decoding) {
+            try {
+                decoding.run();
             } catch (RuntimeException undecodable) {
                 unknown = SideEffect.unknown(
                         "a connection to " + server + " (" + (undecodable instanceof UnsupportedOperationException
                                 ? undecodable.getMessage() : "it cannot be decoded") + ")");
                 reportUnknown();
-            } finally {
-                DetsimMode.exitReal();
             }
         }
 

@@ -8,6 +8,7 @@ import dev.detsim.core.process.RealMode;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.world.handling.EffectOracle.Difference;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ final class EffectComparison {
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(5);
     /** The time for which a difference must last. It is longer than the period of a job that runs each minute. */
     private static final long CATCH_UP_NANOS = TimeUnit.SECONDS.toNanos(70);
+
+    /** The tasks that report undecided requests. Only a run without an error calls them, because an error can cut a request short. */
+    final List<Runnable> undecided = new ArrayList<>();
 
     private final MainCode code;
     private final Clock clock;

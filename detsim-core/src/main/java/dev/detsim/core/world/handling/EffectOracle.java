@@ -95,7 +95,7 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
             return false;
         }
         return error.absorber().map(handler -> !handler.reacts()).orElseGet(() -> error.isUnnoticed()
-                && error.stack.main().stream().noneMatch(frame -> code.codeAt(frame).returnsFuture()));
+                && error.stack.main().stream().noneMatch(code::returnsFuture));
     }
 
     /** Returns the service's effects after the error that the run without it does not have. */

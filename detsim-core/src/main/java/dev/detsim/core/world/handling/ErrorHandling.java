@@ -4,6 +4,7 @@ import dev.detsim.Fault;
 import dev.detsim.RunResult;
 import dev.detsim.core.driver.Calls;
 import dev.detsim.core.effect.EffectSink;
+import dev.detsim.core.effect.SideEffect;
 import dev.detsim.core.plan.ExpectedEffects;
 import dev.detsim.core.plan.MainCallError;
 import dev.detsim.core.plan.MainNames;
@@ -23,6 +24,7 @@ import dev.detsim.core.world.symptoms.SymptomLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -215,8 +217,18 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
 
     @Override
     public Optional<EffectSink> effectSink() {
-        return Optional.of(() -> Optional.ofNullable(threads.running()).filter(_ -> !isOver)
-                .map(thread -> comparison.request(delegations.of(thread, true))).orElse(_ -> {}));
+        return Optional.of(new EffectSink() {
+            @Override
+            public Consumer<SideEffect> request() {
+                return Optional.ofNullable(threads.running()).filter(_ -> !isOver)
+                        .map(thread -> comparison.request(delegations.of(thread, true))).orElse(_ -> {});
+            }
+
+            @Override
+            public void atEnd(Runnable task) {
+                comparison.undecided.add(task);
+            }
+        });
     }
 
     @Override

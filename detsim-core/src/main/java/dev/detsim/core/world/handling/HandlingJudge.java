@@ -156,6 +156,7 @@ final class HandlingJudge {
 
     /** Describes a run without a fault, given the keys of its frequent calls. */
     void endWithoutFault(Stream<String> frequent) {
+        comparison.undecided.forEach(Runnable::run);
         usual = Stream.of(leaks.keys(), crashes.keys(), frequent, comparison.shapes())
                 .flatMap(keys -> keys).map(Verdicts::hash).distinct().sorted().toList();
     }

@@ -1,11 +1,15 @@
 package dev.detsim.core.world.handling;
 
 import dev.detsim.core.trace.HandlingOracle;
+import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.handling.Resource.Kind;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -15,9 +19,6 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ReferenceEquality")
 final class LeakOracle {
-    /** Maximum number of resources that are looked for, because each is compared with each object. */
-    private static final int MOST = 64;
-
     final Resources resources;
     final HeldLocks locks;
 
@@ -52,11 +53,12 @@ final class LeakOracle {
         // A lasting error can also hit the closing calls. Their own cases show what they then leave.
         boolean mayHaveClosed = hasPassed
                 || (error.planned.isOnce() && !tests.closed(isUsual, error.testCall.orElse(0L)).isEmpty());
-        var own = left.stream().filter(resource -> isOfFailedCall(resource, error)).limit(MOST)
-                .filter(resource -> Resources.isSurplus(resource, left, isUsual) || isLostWithItsCall(resource, error));
+        var isSurplus = Resources.surplusOf(left, isUsual);
+        var own = left.stream().filter(resource -> isOfFailedCall(resource, error))
+                .filter(resource -> isSurplus.test(resource) || isLostWithItsCall(resource, error));
         var others = left.stream()
                 .filter(resource -> mayHaveClosed && resource.kind != Kind.LOCK && !isOfFailedCall(resource, error))
-                .limit(MOST).filter(resource -> Resources.isSurplus(resource, left, isUsual));
+                .filter(isSurplus);
         return Stream.concat(own, others).toList();
     }
 
@@ -73,13 +75,17 @@ final class LeakOracle {
     /** Finds the leaks, and returns whether a thread is among them. An idle thread of a pool may yet end by itself. */
     boolean look(ErrorPath error, boolean hasPassed) {
         var lost = new ArrayList<>(candidates(error, hasPassed));
-        lost.removeIf(resource -> isInUse(resource, error));
+        Map<Integer, OwnStack> stacks = new HashMap<>(); // never iterated
+        lost.removeIf(resource -> isInUse(resource, error,
+                thread -> stacks.computeIfAbsent(thread.number, _ -> code.of(thread))));
         var closed = tests.closed(isUsual, error.testCall.orElse(0L));
         var held = tests.held(error);
         var reachability = new Reachability(threads);
         // A test that leaves some resources in any case has not closed its objects.
-        var kept = lost.stream().filter(resource -> resource.kind != Kind.LOCK
-                && !resource.kind.isOftenKept() && Resources.isEverLeft(resource.kind, isUsual)).toList();
+        var keptKinds = lost.stream().map(resource -> resource.kind).distinct()
+                .filter(kind -> kind != Kind.LOCK && !kind.isOftenKept() && Resources.usualCount(kind, isUsual) > 0)
+                .toList();
+        var kept = lost.stream().filter(resource -> keptKinds.contains(resource.kind)).toList();
         lost.removeAll(reachability.byCallers(held, List.of(), kept));
         hasClosedAll = hasPassed && !error.hasReachedTest;
         lost.removeAll(reachability.byCallers(held, hasClosedAll ? held : closed,
@@ -95,8 +101,8 @@ final class LeakOracle {
     }
 
     /** A local variable may hold a resource while the method that has opened it runs, or while a thread waits for a socket. */
-    private boolean isInUse(Resource resource, ErrorPath error) {
-        var running = code.of(resource.thread).own();
+    private boolean isInUse(Resource resource, ErrorPath error, Function<SimThread, OwnStack> stackOf) {
+        var running = stackOf.apply(resource.thread).own();
         var owners = isOfFailedCall(resource, error) ? resource.ownerAt(error.stack).stream().toList()
                 : resource.stack.main();
         return (resource.kind != Kind.THREAD
@@ -104,7 +110,8 @@ final class LeakOracle {
                         .anyMatch(owner -> running.stream().anyMatch(now -> OwnStack.isSameMethod(now, owner))))
                 || (resource.kind == Kind.SOCKET && threads.list().stream()
                         .anyMatch(thread -> thread.awaitsDevice && thread.number > resource.thread.number
-                                && code.of(thread).hasOnlyMain() && !code.of(thread).jdkCall().endsWith("accept")));
+                                && stackOf.apply(thread).hasOnlyMain()
+                                && !stackOf.apply(thread).jdkCall().endsWith("accept")));
     }
 
     /** Reports the leaks that are still there. */

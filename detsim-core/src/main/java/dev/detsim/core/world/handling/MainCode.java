@@ -199,6 +199,12 @@ final class MainCode {
         return FrameRoles.outputOf(requireNonNull(classes.get(frame.getClassName())));
     }
 
+    /** Returns whether the method of a frame returns a future or a reactive type, through which its caller can get a later error. */
+    boolean returnsFuture(StackTraceElement frame) {
+        String type = codeAt(frame).returnType;
+        return type.matches(".*(Future|Stage|Publisher|Deferred\\w*)") || REACTIVE.stream().anyMatch(type::startsWith);
+    }
+
     /** Returns whether a {@code catch} block around a frame of the main code does nothing but log. */
     boolean ignoresErrorsAt(StackTraceElement frame) {
         return codeAt(frame).linesOfCatches()
@@ -213,7 +219,7 @@ final class MainCode {
     }
 
     /** Returns the code around a frame of the main code. */
-    MethodCode codeAt(StackTraceElement frame) {
+    private MethodCode codeAt(StackTraceElement frame) {
         return methods.computeIfAbsent(frame, _ -> MethodCode.at(classFile(frame.getClassName()), frame));
     }
 }

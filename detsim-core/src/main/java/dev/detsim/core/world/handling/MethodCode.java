@@ -38,7 +38,8 @@ final class MethodCode {
     final List<Integer> lines = new ArrayList<>();
     final List<ExceptionCatch> catches = new ArrayList<>();
     final int line;
-    private final String returnType;
+    /** The qualified name of its return type. */
+    final String returnType;
     private final Map<Label, Integer> positions = new HashMap<>(); // never iterated
 
     private MethodCode(int line, String returnType) {
@@ -65,7 +66,8 @@ final class MethodCode {
     }
 
     private static MethodCode read(CodeModel model, int wanted) {
-        var code = new MethodCode(wanted, model.parent().orElseThrow().methodTypeSymbol().returnType().displayName());
+        var result = model.parent().orElseThrow().methodTypeSymbol().returnType();
+        var code = new MethodCode(wanted, result.packageName() + "." + result.displayName());
         int line = 0;
         for (var element : model) {
             switch (element) {
@@ -140,11 +142,6 @@ final class MethodCode {
     IntStream linesOfCatches() {
         return catches.stream().filter(entry -> entry.catchType().isPresent() && coversLine(entry))
                 .mapToInt(entry -> lines.get(position(entry.handler())));
-    }
-
-    /** Returns whether the method returns a future or a reactive type, through which its caller can get a later error. */
-    boolean returnsFuture() {
-        return returnType.matches(".*(Future|Stage|Publisher|Deferred\\w*)|Mono|Flux|Uni|Multi");
     }
 
     /** Returns whether an instruction is a call that is made only for its effect. */

@@ -42,12 +42,21 @@ sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
 
     @Override
     public void blocks(long timeoutNanos) {
-        if (offer(SystemCall.WAIT, "", thread -> waitOf(thread).filter(stack -> !stack.callers().isEmpty()))) {
-            DetsimThreadHooks.currentThread().interrupt();
-        }
+        offerInterrupt(this::waitOf);
         if (timeoutNanos > 0 && timeoutNanos <= LONGEST_TIMEOUT
                 && offer(SystemCall.TIMED_WAIT, "", thread -> waitOf(thread).filter(stack -> !stack.isSleeping()))) {
             listing.note(thread -> expire(thread, timeoutNanos));
+        }
+    }
+
+    @Override
+    public void entersChannel() {
+        offerInterrupt(_ -> Optional.of(listing.code.here()));
+    }
+
+    private void offerInterrupt(Function<SimThread, Optional<OwnStack>> stack) {
+        if (offer(SystemCall.WAIT, "", thread -> stack.apply(thread).filter(own -> !own.callers().isEmpty()))) {
+            DetsimThreadHooks.currentThread().interrupt();
         }
     }
 

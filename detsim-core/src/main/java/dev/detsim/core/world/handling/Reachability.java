@@ -48,12 +48,15 @@ record Reachability(Threads threads) {
         Map<Class<?>, List<Object>> barriers = new HashMap<>(); // never iterated
         closed.forEach(object -> barriers.computeIfAbsent(object.getClass(), _ -> new ArrayList<>()).add(object));
         var left = new ArrayList<>(resources);
+        var types = resources.stream().flatMap(Resource::types).distinct().toList();
         return new DetsimHeapWalk(object -> {
             if (left.isEmpty()
                     || barriers.getOrDefault(object.getClass(), List.of()).stream().anyMatch(each -> each == object)) {
                 return false;
             }
-            left.removeIf(resource -> resource.isBehind(object) && found.add(resource));
+            if (types.stream().anyMatch(type -> type.isInstance(object))) {
+                left.removeIf(resource -> resource.isBehind(object) && found.add(resource));
+            }
             return true;
         });
     }

@@ -6,8 +6,10 @@ import java.io.File;
 import java.io.FileDescriptor;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Something that the main code has opened, started or acquired, and has to give back. */
 final class Resource {
@@ -64,6 +66,17 @@ final class Resource {
             case SimThread started -> what + " [" + started.name() + "]";
             default -> what;
         };
+    }
+
+    /** Returns the types of the objects that can {@linkplain #isBehind stand for} it. */
+    Stream<Class<?>> types() {
+        return Stream.concat(Stream.of(DirectoryStream.class).filter(_ -> kind == Kind.DIRECTORY), switch (name) {
+            case JdbcConnections.Handle _ -> Stream.of(Connection.class);
+            case SimThread _ -> Stream.of(Thread.class);
+            case Integer _ -> Stream.of(FileDescriptor.class);
+            case String _ -> Stream.of(File.class, Path.class);
+            default -> Stream.of(name.getClass());
+        });
     }
 
     /** Returns whether one of the program's objects stands for it. A directory stream does not show its descriptor, so any counts. */

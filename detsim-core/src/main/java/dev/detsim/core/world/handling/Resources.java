@@ -15,15 +15,13 @@ import java.util.stream.Stream;
 
 /** The files, sockets, JDBC connections, threads and temporary files that the main code has at the moment. Use it in real mode. */
 final class Resources {
-    /** Maximum number of the resources of one kind that a plan can say its test leaves. */
-    private static final int MOST_COUNTED = 32;
-
     final JdbcConnections connections = new JdbcConnections();
 
     private final TestCalls tests;
     private final Map<Object, Resource> open = new LinkedHashMap<>();
     /** The keys of all threads and temporary files so far. */
     private final Set<String> created = new TreeSet<>();
+    private int sizeAfterPruning;
 
     Resources(TestCalls tests) {
         this.tests = tests;
@@ -63,8 +61,9 @@ final class Resources {
     /** Notes that a thread creates another one. */
     void started(SimThread started, SimThread thread, OwnStack stack) {
         if (stack.isOfMain()) {
-            if (Integer.bitCount(open.size()) == 1) {
+            if (open.size() > 2 * sizeAfterPruning) {
                 open.keySet().removeIf(handle -> handle instanceof SimThread earlier && !earlier.linked);
+                sizeAfterPruning = open.size();
             }
             add(Kind.THREAD, "thread", started, thread, stack);
         }
@@ -93,28 +92,38 @@ final class Resources {
 
     /** Returns the keys that describe the end of a run without a fault, in which some resources are left. */
     Stream<String> keys(List<Resource> left) {
-        var counts = Stream.of(Kind.values()).flatMap(kind -> IntStream.rangeClosed(1, count(kind, left))
-                .mapToObj(number -> keyOfCount(kind, number)));
+        var counts = Stream.of(Kind.values()).flatMap(kind -> {
+            long count = count(kind, left);
+            return powersOfTwo().filter(power -> (count & power) != 0).mapToObj(power -> keyOfCount(kind, power));
+        });
         return Stream.of(left.stream().map(Resource::key), counts, created.stream().map("creates "::concat))
                 .flatMap(keys -> keys);
     }
 
-    private static int count(Kind kind, List<Resource> left) {
-        return (int) left.stream().filter(resource -> resource.kind == kind).limit(MOST_COUNTED).count();
+    private static long count(Kind kind, List<Resource> left) {
+        return left.stream().filter(resource -> resource.kind == kind).count();
     }
 
-    private static String keyOfCount(Kind kind, int number) {
-        return "leaves " + number + " " + kind;
+    /** A plan holds only hashes of keys, so a count has one key for each of its binary digits. */
+    private static IntStream powersOfTwo() {
+        return IntStream.iterate(1, power -> power > 0, power -> 2 * power);
     }
 
-    /** Returns whether the run without a fault leaves any resource of a kind. */
-    static boolean isEverLeft(Kind kind, Predicate<String> isUsual) {
-        return isUsual.test(keyOfCount(kind, 1));
+    private static String keyOfCount(Kind kind, int power) {
+        return "leaves " + power + " " + kind;
     }
 
-    /** Returns whether a resource is one too many, given all that are left, and what the run without a fault shows. */
-    static boolean isSurplus(Resource resource, List<Resource> left, Predicate<String> isUsual) {
-        return resource.kind.isOftenKept() ? isUsual.test("creates " + resource.key()) && !isUsual.test(resource.key())
-                : !isUsual.test(keyOfCount(resource.kind, count(resource.kind, left)));
+    /** Returns how many resources of a kind the run without a fault leaves. */
+    static int usualCount(Kind kind, Predicate<String> isUsual) {
+        return powersOfTwo().filter(power -> isUsual.test(keyOfCount(kind, power))).sum();
+    }
+
+    /** Returns a test for whether a resource is one too many, given all that are left, and what the run without a fault shows. */
+    static Predicate<Resource> surplusOf(List<Resource> left, Predicate<String> isUsual) {
+        var tooMany = left.stream().map(resource -> resource.kind).distinct()
+                .filter(kind -> count(kind, left) > usualCount(kind, isUsual)).toList();
+        return resource -> resource.kind.isOftenKept()
+                ? isUsual.test("creates " + resource.key()) && !isUsual.test(resource.key())
+                : tooMany.contains(resource.kind);
     }
 }

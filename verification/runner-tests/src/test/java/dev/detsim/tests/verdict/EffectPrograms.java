@@ -214,6 +214,12 @@ record EffectPrograms(HttpClient client, URI store, URI broker) {
         }
     }
 
+    void sendsWithoutAnAnswer(int port) throws IOException {
+        try (var socket = new Socket("localhost", port)) {
+            socket.getOutputStream().write(new byte[] {'?', '\n'});
+        }
+    }
+
     void withBestEffortMetric() {
         storeOrder();
         try {

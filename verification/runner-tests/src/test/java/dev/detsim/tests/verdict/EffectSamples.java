@@ -194,6 +194,14 @@ final class EffectSamples {
     }
 
     @Test
+    void sendsWithoutAnAnswer() throws IOException {
+        service.single();
+        try (var server = new ServerSocket(0)) {
+            service.sendsWithoutAnAnswer(server.getLocalPort());
+        }
+    }
+
+    @Test
     void sharesAClient() throws Exception {
         Future<?> other = pool.submit(service::returnsFalse);
         service.single();

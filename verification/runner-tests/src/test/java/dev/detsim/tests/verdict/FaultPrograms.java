@@ -8,10 +8,13 @@ import java.io.InputStreamReader;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.FileChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -160,6 +163,32 @@ final class FaultPrograms {
             connection.createStatement().executeUpdate("insert into entries values (1)");
             connection.commit();
             connection.close();
+        }
+    }
+
+    static Connection begin(DataSource database, boolean isCorrect) throws SQLException {
+        Connection connection = database.getConnection();
+        try {
+            connection.setAutoCommit(false);
+            return connection;
+        } catch (SQLException e) {
+            if (isCorrect) {
+                connection.close();
+            }
+            throw e;
+        }
+    }
+
+    /** The broken form clears the status, so that it can open the channel again. */
+    static void append(Path file, boolean isCorrect) throws IOException {
+        try (var channel = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            channel.write(ByteBuffer.allocate(1));
+        } catch (ClosedByInterruptException e) {
+            var _ = Thread.interrupted();
+            append(file, isCorrect);
+            if (isCorrect) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 

@@ -152,6 +152,32 @@ final class FaultSamples {
         book(true);
     }
 
+    private static void begin(boolean isCorrect) throws SQLException {
+        var database = new JdbcDataSource();
+        database.setURL("jdbc:h2:mem:");
+        FaultPrograms.begin(database, isCorrect).close();
+    }
+
+    @Test
+    void transactionNeverBegins() throws SQLException {
+        begin(false);
+    }
+
+    @Test
+    void correctBeginning() throws SQLException {
+        begin(true);
+    }
+
+    @Test
+    void losesTheInterruptOfAChannel(@TempDir Path directory) throws IOException {
+        FaultPrograms.append(directory.resolve("file"), false);
+    }
+
+    @Test
+    void correctAppend(@TempDir Path directory) throws IOException {
+        FaultPrograms.append(directory.resolve("file"), true);
+    }
+
     @Test
     void crashesOnAShortFile(@TempDir Path directory) throws IOException {
         assertEquals(0, FaultPrograms.load(Files.write(directory.resolve("file"), new byte[8]), false));

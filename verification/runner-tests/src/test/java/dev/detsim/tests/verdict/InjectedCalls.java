@@ -2,6 +2,8 @@ package dev.detsim.tests.verdict;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -36,6 +38,14 @@ final class InjectedCalls {
             return String.valueOf(latch.await(nanos, TimeUnit.NANOSECONDS));
         } catch (InterruptedException e) {
             return e + ", status " + Thread.currentThread().isInterrupted();
+        }
+    }
+
+    static String write(WritableByteChannel channel) {
+        try {
+            return String.valueOf(channel.write(ByteBuffer.allocate(1)));
+        } catch (IOException e) {
+            return e + ", open " + channel.isOpen() + ", status " + Thread.currentThread().isInterrupted();
         }
     }
 

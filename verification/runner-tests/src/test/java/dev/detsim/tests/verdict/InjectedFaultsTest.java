@@ -10,8 +10,12 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.channels.FileChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.util.ArrayList;
@@ -23,6 +27,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each injected fault gives the main code what the real event gives it on a plain JVM. */
 class InjectedFaultsTest {
@@ -105,6 +111,28 @@ class InjectedFaultsTest {
         assertThat(injecting("wait", "await", "INTERRUPT", released)).isEqualTo(interrupted);
         assertThat(injecting("deadline", "await", "TIMEOUT", released))
                 .isEqualTo(InjectedCalls.await(new CountDownLatch(1), 1)).isEqualTo("false");
+    }
+
+    private static String writeTo(String kind, Path file, boolean isInterrupted) throws IOException {
+        try (var server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                WritableByteChannel channel = kind.equals("socket") ? SocketChannel.open(server.getLocalSocketAddress())
+                        : FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+            return InjectedCalls.write(channel);
+        } finally {
+            var _ = Thread.interrupted();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"file", "socket"})
+    void anInterruptClosesAChannel(String kind, @TempDir Path directory) throws IOException {
+        Path file = directory.resolve("file");
+        assertThat(injecting("wait", "write", "INTERRUPT", () -> writeTo(kind, file, false)))
+                .isEqualTo(writeTo(kind, file, true))
+                .isEqualTo("java.nio.channels.ClosedByInterruptException, open false, status true");
     }
 
     @Test

@@ -3,8 +3,12 @@ package dev.detsim.tests.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.trace.HandlingOracle;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +29,8 @@ class ObservedStateTest {
 
     @ParameterizedTest
     @CsvSource({"leaksAfterPut, failure, LEAK, leakAfterPut", "leaksAndReturnsFalse, failure, LEAK, leakAndReturnFalse",
-        "closeFails, failure, LEAK, Journal.close", "reconnectLeaks, failure, LEAK, Reconnecting.send",
+        "leaksAmongOpenFiles, failure, LEAK, leakAndReturnFalse", "closeFails, failure, LEAK, Journal.close",
+        "reconnectLeaks, failure, LEAK, Reconnecting.send",
         "writeLockStays, failure, LOCK, saveWithLock", "readLockStays, notice, LOCK, saveWithLock",
         "permitStays, notice, LOCK, saveWithPermit", "temporaryFileStays, notice, LEFTOVER, saveThroughTemporaryFile",
         "threadStays, notice, LEFTOVER, Exporter.export", "idleTaskEnds, failure, THREAD, flushIfDirty",
@@ -36,6 +41,46 @@ class ObservedStateTest {
         assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString().startsWith(level)
                 .contains(method).endsWith(oracle.headline());
         result.expectStatus(level.equals("failure") ? 1 : 0);
+    }
+
+    /** The task makes no call after its first run, so only the hook of a project's main classes shows that it recurs. */
+    @Test
+    void anIdleTaskOfACompiledMainClassIsFollowed() throws Exception {
+        String main = compile("classes", "Flusher", """
+                public class Flusher {
+                    static boolean isDirty = true;
+                    public static void start() {
+                        java.util.concurrent.Executors.newScheduledThreadPool(1).scheduleAtFixedRate(
+                                Flusher::flush, 0, 1, java.util.concurrent.TimeUnit.SECONDS);
+                    }
+                    static void flush() {
+                        try (var out = isDirty ? new java.io.FileOutputStream("/tmp/state") : null) {
+                            isDirty = false;
+                        } catch (java.io.IOException e) {
+                            throw new java.io.UncheckedIOException(e);
+                        }
+                    }
+                }""", System.getProperty("java.class.path"));
+        String both = compile("test-classes", "FlusherTest", """
+                class FlusherTest {
+                    @org.junit.jupiter.api.Test
+                    void flushes() throws Exception {
+                        Flusher.start();
+                        Thread.sleep(100);
+                    }
+                }""", main);
+        var result = Build.of(home, List.of("FlusherTest")).with("enumerate=error-handling", "seeds=1", "delays=none")
+                .runInChildJvm(List.of("-cp", both)).expectStatus(1);
+        assertThat(ErrorHandlingTest.findings(result)).as(result.console()).singleElement().asString()
+                .contains("Flusher.flush").endsWith(HandlingOracle.THREAD.headline());
+    }
+
+    /** Compiles a class as Maven would, and returns the class path with it. */
+    private String compile(String output, String name, String source, String classPath) throws IOException {
+        String classes = Files.createDirectories(home.resolve("target").resolve(output)).toString();
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-g", "-proc:none", "-cp", classPath,
+                "-d", classes, Files.writeString(home.resolve(name + ".java"), source).toString())).isZero();
+        return classes + File.pathSeparator + classPath;
     }
 
     @Test
@@ -50,7 +95,7 @@ class ObservedStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"correctRegistry", "correctOpener", "correctClose", "correctReconnect", "correctPermit",
         "correctSignal", "correctTemporaryFile", "correctStop", "correctWithoutStop", "correctFiniteJob",
-        "correctWithManyObjects", "correctBatch", "correctSupervisor"})
+        "correctWithManyObjects", "correctAmongOpenFiles", "correctBatch", "correctSupervisor"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
                 .containsPattern("tried (\\d+) of \\1 places? in the main code").doesNotContain("could not be judged");

@@ -34,6 +34,8 @@ class ProductionFaultsTest {
         "crashesAfterATimeout, poll, a timeout leads to a programming error",
         "futureNeverEnds, lambda$stream$0, a call never returns after an exception in a callback",
         "connectionStays, book, a file or connection stays open after a database error",
+        "transactionNeverBegins, begin, a file or connection stays open after a database error",
+        "losesTheInterruptOfAChannel, append, an interrupt is lost",
         "crashesOnAShortFile, load, an early end of input leads to a programming error"})
     void aBrokenProgramHasOneFindingThatReplays(String test, String method, String headline) throws Exception {
         var result = search(test).run();
@@ -49,7 +51,8 @@ class ProductionFaultsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"correctGreeting", "correctHeader", "correctWithoutTimeout", "correctSmallUpload",
-        "correctInterrupt", "correctTimeout", "correctStream", "correctBooking", "correctLoading"})
+        "correctInterrupt", "correctTimeout", "correctStream", "correctBooking", "correctBeginning", "correctAppend",
+        "correctLoading"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
                 .containsPattern("tried (\\d+) of \\1 places? in the main code").doesNotContain("could not be judged");

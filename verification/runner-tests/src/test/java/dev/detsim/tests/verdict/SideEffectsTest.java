@@ -53,10 +53,11 @@ class SideEffectsTest {
                 "a connection to test (it has left HTTP/1.1), at EffectPrograms.");
     }
 
-    @Test
-    void aProtocolOfTheMainCodeIsListed() throws Exception {
-        assertThat(search("speaksItsOwnProtocol").run().expectStatus(0).console())
-                .contains("or an unknown protocol), at EffectPrograms.speaksItsOwnProtocol");
+    @ParameterizedTest
+    @ValueSource(strings = {"speaksItsOwnProtocol", "sendsWithoutAnAnswer"})
+    void aProtocolOfTheMainCodeIsListed(String test) throws Exception {
+        assertThat(search(test).run().expectStatus(0).console())
+                .contains("or an unknown protocol), at EffectPrograms." + test);
     }
 
     @Test

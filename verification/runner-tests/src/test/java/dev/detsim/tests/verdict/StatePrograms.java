@@ -59,6 +59,14 @@ final class StatePrograms {
         REGISTRY.removeLast().close();
     }
 
+    /** Keeps a hundred files open on purpose, and may lose one more. */
+    static boolean saveAmongOpenFiles(Path file, boolean isCorrect) throws IOException {
+        while (REGISTRY.size() < 100) {
+            REGISTRY.add(open(file));
+        }
+        return isCorrect ? trySave(file) : leakAndReturnFalse(file);
+    }
+
     static OutputStream open(Path file) throws IOException {
         return new FileOutputStream(file.toFile());
     }

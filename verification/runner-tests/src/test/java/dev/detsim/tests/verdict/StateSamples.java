@@ -37,6 +37,16 @@ final class StateSamples {
     }
 
     @Test
+    void leaksAmongOpenFiles() throws IOException {
+        assertTrue(StatePrograms.saveAmongOpenFiles(file(), false));
+    }
+
+    @Test
+    void correctAmongOpenFiles() throws IOException {
+        assertTrue(StatePrograms.saveAmongOpenFiles(file(), true));
+    }
+
+    @Test
     void correctRegistry() throws IOException {
         StatePrograms.saveRegistered(file());
     }
