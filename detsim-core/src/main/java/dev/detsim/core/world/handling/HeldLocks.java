@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** The locks and permits that threads have acquired, and not released. Use it in real mode. */
 @SuppressWarnings("ReferenceEquality") // An identity hash would stay with the lock.
 final class HeldLocks {
-    /** Maximum number of holds. Permits that serve as signals are never released. */
+    /** Maximum number of the holds, beyond which a new one replaces the oldest of its kind. Permits that serve as signals are never released. */
     private static final int MOST = 256;
     /** Number of acquisitions whose stacks are captured. Later ones count as made at the error. */
     private static final int MOST_STACKS = 5_000;
@@ -28,8 +28,9 @@ final class HeldLocks {
     }
 
     void acquired(SimThread thread, Object synchronizer, String what) {
-        if (holds.size() == MOST) {
-            holds.removeFirst();
+        if (holds.size() >= MOST) {
+            var same = holds.stream().filter(hold -> hold.what.equals(what)).toList();
+            holds.removeIf(hold -> same.size() == MOST && hold == same.getFirst());
         }
         holds.add(new Hold(synchronizer, what, thread, tests.sequence(),
                 stacks++ < MOST_STACKS ? Optional.of(new Throwable()) : Optional.empty()));
@@ -54,7 +55,9 @@ final class HeldLocks {
         return holds.stream().flatMap(hold -> hold.trace.map(code::of)
                 .or(() -> error.filter(path -> path.thread == hold.thread && hold.what.equals("lock")
                         && hold.sequence <= path.sequence).map(path -> path.stack))
-                .filter(OwnStack::isOfMain).map(stack -> new Resource(Resource.Kind.LOCK, hold.what, hold.synchronizer,
+                .filter(OwnStack::isOfMain)
+                .map(stack -> new Resource(hold.what.equals("permit") ? Resource.Kind.PERMIT : Resource.Kind.LOCK,
+                        hold.what, hold.synchronizer,
                         hold.thread, stack, hold.sequence))
                 .filter(Resource::isOpen).stream());
     }

@@ -57,7 +57,7 @@ final class LeakOracle {
         var own = left.stream().filter(resource -> isOfFailedCall(resource, error))
                 .filter(resource -> isSurplus.test(resource) || isLostWithItsCall(resource, error));
         var others = left.stream()
-                .filter(resource -> mayHaveClosed && resource.kind != Kind.LOCK && !isOfFailedCall(resource, error))
+                .filter(resource -> mayHaveClosed && !resource.kind.isHold() && !isOfFailedCall(resource, error))
                 .filter(isSurplus);
         return Stream.concat(own, others).toList();
     }
@@ -83,13 +83,13 @@ final class LeakOracle {
         var reachability = new Reachability(threads);
         // A test that leaves some resources in any case has not closed its objects.
         var keptKinds = lost.stream().map(resource -> resource.kind).distinct()
-                .filter(kind -> kind != Kind.LOCK && !kind.isOftenKept() && Resources.usualCount(kind, isUsual) > 0)
+                .filter(kind -> !kind.isHold() && !kind.isOftenKept() && Resources.usualCount(kind, isUsual) > 0)
                 .toList();
         var kept = lost.stream().filter(resource -> keptKinds.contains(resource.kind)).toList();
         lost.removeAll(reachability.byCallers(held, List.of(), kept));
         hasClosedAll = hasPassed && !error.hasReachedTest;
         lost.removeAll(reachability.byCallers(held, hasClosedAll ? held : closed,
-                lost.stream().filter(resource -> resource.kind != Kind.LOCK).toList()));
+                lost.stream().filter(resource -> !resource.kind.isHold()).toList()));
         var others = lost.stream().filter(resource -> !isOfFailedCall(resource, error) && !hasClosedAll).toList();
         var ofClosed = reachability.from(closed, others);
         lost.removeIf(resource -> others.contains(resource) && !ofClosed.contains(resource));
@@ -121,7 +121,7 @@ final class LeakOracle {
             var place = resource.ownerAt(error.stack).filter(_ -> isOfFailedCall(resource, error))
                     .orElseGet(() -> closerOf(resource, error));
             String origin = Verdicts.frames(resource.stack.main());
-            if (resource.kind == Kind.LOCK) {
+            if (resource.kind.isHold()) {
                 // A call that has returned may hold a lock for a later call, which a failing test has not reached.
                 boolean isCertain = error.hasLeftMainCode() || hasClosedAll || error.stack.callers().isEmpty();
                 verdicts.add(HandlingOracle.LOCK, resource.what.equals("lock") && isCertain, place,

@@ -32,7 +32,8 @@ class ObservedStateTest {
         "leaksAmongOpenFiles, failure, LEAK, leakAndReturnFalse", "closeFails, failure, LEAK, Journal.close",
         "reconnectLeaks, failure, LEAK, Reconnecting.send",
         "writeLockStays, failure, LOCK, saveWithLock", "readLockStays, notice, LOCK, saveWithLock",
-        "permitStays, notice, LOCK, saveWithPermit", "temporaryFileStays, notice, LEFTOVER, saveThroughTemporaryFile",
+        "lockStaysAmongSignals, failure, LOCK, saveWithLockAndSignals", "permitStays, notice, LOCK, saveWithPermit",
+        "temporaryFileStays, notice, LEFTOVER, saveThroughTemporaryFile",
         "threadStays, notice, LEFTOVER, Exporter.export", "idleTaskEnds, failure, THREAD, flushIfDirty",
         "timerEnds, failure, THREAD, Flush$$inlined.run",
         "workerEnds, failure, THREAD, Worker.work", "cacheDropsItsEntry, notice, RESULT, Cache."})

@@ -148,6 +148,16 @@ final class StatePrograms {
         Files.writeString(file, "a");
     }
 
+    static void saveWithLockAndSignals(Lock lock, Path file) throws IOException {
+        lock.lock();
+        var signals = new Semaphore(300);
+        while (signals.availablePermits() > 0) {
+            signals.acquireUninterruptibly();
+        }
+        Files.writeString(file, "a");
+        lock.unlock();
+    }
+
     static void saveThroughTemporaryFile(Path directory, boolean isCorrect) throws IOException {
         Path temporary = Files.createTempFile(directory, "part", "");
         try {

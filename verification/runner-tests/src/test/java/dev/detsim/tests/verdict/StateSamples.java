@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,11 @@ final class StateSamples {
     @Test
     void readLockStays() throws IOException {
         StatePrograms.saveWithLock(new ReentrantReadWriteLock().readLock(), file());
+    }
+
+    @Test
+    void lockStaysAmongSignals() throws IOException {
+        StatePrograms.saveWithLockAndSignals(new ReentrantLock(), file());
     }
 
     @Test
