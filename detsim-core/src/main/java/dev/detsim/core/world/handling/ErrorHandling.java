@@ -72,6 +72,9 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
 
     @Override
     Optional<CallError> errorOf(IoCall io, Function<SimThread, Optional<Delegations.Origin>> caller) {
+        if (error != null && io.call() == SystemCall.SEND && io.peer() == Peer.CLIENT) {
+            error.hasAnsweredClient = true;
+        }
         if (!matters(io.call())) {
             return Optional.empty();
         }
@@ -182,7 +185,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     @Override
     public void meetsEnd(Object source) {
         if (error != null && !error.planned.error().isThrown()
-                && observe(_ -> Optional.of(judge.retries.meetsEnd(source, clock.now()))).orElse(false)) {
+                && observe(thread -> Optional.of(judge.retries.meetsEnd(thread, source, clock.now()))).orElse(false)) {
             tests.endRun(new AssertionError("a loop does not end at the end of its input"));
             var _ = timing.pause(1);
         }

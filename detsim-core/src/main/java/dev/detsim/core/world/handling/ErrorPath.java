@@ -54,6 +54,8 @@ final class ErrorPath {
     boolean hasReachedOtherThread;
     /** Whether a method of the tests has got it as an argument. */
     boolean hasReachedCallback;
+    /** Whether a server has written to one of its clients since. */
+    boolean hasAnsweredClient;
     boolean isLogged;
     /** Whether the same call has succeeded since. */
     boolean isMadeUp;

@@ -68,7 +68,7 @@ final class HandlingJudge {
         tests = new TestCalls(code);
         leaks = new LeakOracle(code, threads, tests, this::isUsual);
         crashes = new CrashOracle(code);
-        retries = new RetryOracle(code);
+        retries = new RetryOracle(code, tests);
         hangs = new HangOracle(code);
         interrupts = new InterruptOracle(code);
     }

@@ -67,6 +67,10 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
             return false;
         }
         boolean isBroken = stack.isOfMain() && CauseChain.root(failure) instanceof RuntimeException;
+        // The reply of a server can report the error in the words of its protocol.
+        if (!isBroken && error.hasAnsweredClient && !error.isOfDriver()) {
+            return false;
+        }
         // A log is all that background work has to report its own errors in.
         boolean hasCaller = error.isOfDriver() || error.call == SystemCall.CALLBACK;
         return isBroken || ((hasCaller || !error.isLogged) && !isTold());

@@ -2,8 +2,10 @@ package dev.detsim.core.world.handling;
 
 import dev.detsim.core.driver.Calls;
 import dev.detsim.core.trace.HandlingOracle;
+import dev.detsim.core.vm.SimThread;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,7 @@ final class RetryOracle {
     private static final int ENDLESS_SEARCH = 20_000;
 
     private final MainCode code;
+    private final TestCalls tests;
     private final Map<Long, Integer> failures = new HashMap<>(); // never iterated
     /** How often the thread of the error has waited since. */
     private int waits;
@@ -29,12 +32,16 @@ final class RetryOracle {
     private int repeats;
     private long since;
     private @Nullable OwnStack readsAtEnd;
+    /** The call of the test that was running halfway through those reads. */
+    private Optional<Long> callHalfway = Optional.empty();
+    private boolean isLoopOfTest;
 
     /** A stack that has failed too often. {@code isAlone} tells whether a thread of the project has needed no other to get there. */
     private record Loop(OwnStack stack, boolean isAlone, long nanos) {
     }
 
-    RetryOracle(MainCode code) {
+    RetryOracle(MainCode code, TestCalls tests) {
+        this.tests = tests;
         this.code = code;
     }
 
@@ -71,17 +78,20 @@ final class RetryOracle {
     }
 
     /** Counts a read at the end of a file or connection, and returns whether the run should end, because the loop never will. */
-    boolean meetsEnd(Object source, long now) {
+    boolean meetsEnd(SimThread thread, Object source, long now) {
         count(source, now);
-        if (repeats == ENDLESS_SEARCH && now - since < 10 * WINDOW_NANOS && code.here().isOfMain()) {
+        if (repeats == ENDLESS_SEARCH / 2) {
+            callHalfway = tests.callOf(thread, code.here());
+        } else if (repeats == ENDLESS_SEARCH && now - since < 10 * WINDOW_NANOS && code.here().isOfMain()) {
             readsAtEnd = code.here();
+            isLoopOfTest = !tests.callOf(thread, readsAtEnd).equals(callHalfway);
         }
         return readsAtEnd != null;
     }
 
     /** A loop in the test's thread counts only if it has outlasted the error. A thread that waits in between may serve new requests. */
     void judge(ErrorPath error, boolean hasPassed, Verdicts verdicts) {
-        if (readsAtEnd != null) {
+        if (readsAtEnd != null && !isLoopOfTest) {
             verdicts.add(HandlingOracle.RETRY, true, code.innermostLoopIn(readsAtEnd.main()),
                     "the loop reads at the end of its input " + ENDLESS_SEARCH + " times, and still goes on");
         } else if (loop != null && isEndless && (hasPassed || !loop.stack.isDriver())

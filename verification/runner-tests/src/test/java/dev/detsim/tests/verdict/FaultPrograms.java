@@ -192,6 +192,27 @@ final class FaultPrograms {
         }
     }
 
+    /** Returns false at the end of the input, so its caller has to stop. */
+    static boolean skipsByte(Socket socket) throws IOException {
+        return socket.getInputStream().read() >= 0;
+    }
+
+    /** Saves a file for a client. The broken form answers before that, and tells nobody of an error. */
+    static void serve(Socket client, Path file, boolean isCorrect) throws IOException {
+        if (!isCorrect) {
+            client.getOutputStream().write('+');
+        }
+        boolean isSaved = true;
+        try {
+            Files.writeString(file, "a");
+        } catch (IOException e) {
+            isSaved = false;
+        }
+        if (isCorrect) {
+            client.getOutputStream().write(isSaved ? '+' : '-');
+        }
+    }
+
     static long load(Path file, boolean isCorrect) throws IOException {
         byte[] bytes = Files.readAllBytes(file);
         if (isCorrect && bytes.length != Long.BYTES) {

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.h2.jdbcx.JdbcDataSource;
@@ -176,6 +177,41 @@ final class FaultSamples {
     @Test
     void correctAppend(@TempDir Path directory) throws IOException {
         FaultPrograms.append(directory.resolve("file"), true);
+    }
+
+    /** The endless loop is the test's own. */
+    @Test
+    void correctWithALoopingTest() throws IOException {
+        try (var socket = new Socket("localhost", server())) {
+            for (int read = 0; read < 2;) {
+                read += FaultPrograms.skipsByte(socket) ? 1 : 0;
+            }
+        }
+    }
+
+    private static void upload(Path file, boolean isCorrect) throws Exception {
+        try (var server = new ServerSocket(0);
+                var client = new Socket("localhost", server.getLocalPort());
+                var accepted = server.accept()) {
+            var serving = new FutureTask<>(() -> {
+                FaultPrograms.serve(accepted, file, isCorrect);
+                return null;
+            });
+            Thread.ofPlatform().start(serving);
+            serving.get();
+            assertEquals('+', client.getInputStream().read());
+            assertEquals(1, file.toFile().length());
+        }
+    }
+
+    @Test
+    void answersTooEarly(@TempDir Path directory) throws Exception {
+        upload(directory.resolve("file"), false);
+    }
+
+    @Test
+    void correctAnswer(@TempDir Path directory) throws Exception {
+        upload(directory.resolve("file"), true);
     }
 
     @Test

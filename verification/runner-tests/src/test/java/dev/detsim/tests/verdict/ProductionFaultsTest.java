@@ -36,6 +36,7 @@ class ProductionFaultsTest {
         "connectionStays, book, a file or connection stays open after a database error",
         "transactionNeverBegins, begin, a file or connection stays open after a database error",
         "losesTheInterruptOfAChannel, append, an interrupt is lost",
+        "answersTooEarly, serve, the result is wrong after an I/O error that the caller never got",
         "crashesOnAShortFile, load, an early end of input leads to a programming error"})
     void aBrokenProgramHasOneFindingThatReplays(String test, String method, String headline) throws Exception {
         var result = search(test).run();
@@ -52,7 +53,7 @@ class ProductionFaultsTest {
     @ParameterizedTest
     @ValueSource(strings = {"correctGreeting", "correctHeader", "correctWithoutTimeout", "correctSmallUpload",
         "correctInterrupt", "correctTimeout", "correctStream", "correctBooking", "correctBeginning", "correctAppend",
-        "correctLoading"})
+        "correctWithALoopingTest", "correctAnswer", "correctLoading"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
                 .containsPattern("tried (\\d+) of \\1 places? in the main code").doesNotContain("could not be judged");
