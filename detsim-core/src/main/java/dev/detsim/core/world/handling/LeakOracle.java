@@ -92,7 +92,10 @@ final class LeakOracle {
                 lost.stream().filter(resource -> !resource.kind.isHold()).toList()));
         var others = lost.stream().filter(resource -> !isOfFailedCall(resource, error) && !hasClosedAll).toList();
         var ofClosed = reachability.from(closed, others);
-        lost.removeIf(resource -> others.contains(resource) && !ofClosed.contains(resource));
+        // The only call on a factory looks like a closing call, but has opened the resource.
+        long lastClosing = tests.lastClosingCall(isUsual, error.testCall.orElse(0L));
+        lost.removeIf(resource -> others.contains(resource)
+                && (!ofClosed.contains(resource) || resource.sequence >= lastClosing));
         // If only some of them are too many, those from an unusual place are the ones.
         var unusual = lost.stream().filter(resource -> !isUsual.test(resource.key()) || isOfFailedCall(resource, error))
                 .toList();

@@ -194,8 +194,16 @@ final class TestCalls {
 
     /** Returns the objects that have had their closing call. The call that has failed counts only if it is {@code close}. */
     List<Object> closed(Predicate<String> isUsual, long failedCall) {
-        return uses().filter(use -> use.isClose()
-                || (use.sequence != failedCall && mayClose(use) && isUsual.test(use.key()))).map(Use::receiver)
-                .toList();
+        return closingCalls(isUsual, failedCall).map(Use::receiver).toList();
+    }
+
+    /** Returns the number of the latest such call, or 0. */
+    long lastClosingCall(Predicate<String> isUsual, long failedCall) {
+        return closingCalls(isUsual, failedCall).mapToLong(Use::sequence).max().orElse(0);
+    }
+
+    private Stream<Use> closingCalls(Predicate<String> isUsual, long failedCall) {
+        return uses().filter(
+                use -> use.isClose() || (use.sequence != failedCall && mayClose(use) && isUsual.test(use.key())));
     }
 }

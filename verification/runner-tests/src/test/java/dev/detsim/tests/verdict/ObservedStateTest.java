@@ -96,7 +96,7 @@ class ObservedStateTest {
     @ParameterizedTest
     @ValueSource(strings = {"correctRegistry", "correctOpener", "correctClose", "correctReconnect", "correctPermit",
         "correctSignal", "correctTemporaryFile", "correctStop", "correctWithoutStop", "correctFiniteJob",
-        "correctWithManyObjects", "correctAmongOpenFiles", "correctBatch", "correctSupervisor"})
+        "correctWithManyObjects", "correctAmongOpenFiles", "correctFactory", "correctBatch", "correctSupervisor"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
                 .containsPattern("tried (\\d+) of \\1 places? in the main code").doesNotContain("could not be judged");

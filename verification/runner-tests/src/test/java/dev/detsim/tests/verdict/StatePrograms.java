@@ -97,6 +97,16 @@ final class StatePrograms {
         }
     }
 
+    /** Its sessions reach their file only through it. */
+    static final class Sessions {
+        private final List<OutputStream> files = new ArrayList<>();
+
+        Closeable start(Path file) throws IOException {
+            files.add(open(file));
+            return () -> files.removeLast().close();
+        }
+    }
+
     /** It has one open socket, with or without an error, and its test never closes it. */
     static final class Reconnecting {
         private final int port;

@@ -61,6 +61,14 @@ final class StateSamples {
         second.close();
     }
 
+    /** The only call on the factory is no closing call. */
+    @Test
+    void correctFactory() throws IOException {
+        var session = new StatePrograms.Sessions().start(file());
+        StatePrograms.open(file()).close();
+        session.close();
+    }
+
     @Test
     void closeFails() throws IOException {
         new StatePrograms.Journal(file(), false).close();
