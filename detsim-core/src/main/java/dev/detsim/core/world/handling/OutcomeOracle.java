@@ -46,9 +46,14 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
         if (!stack.own().isEmpty() && (error.planned.error() == CallError.SHORT || isUnexplained(failure, stack))) {
             verdicts.add(HandlingOracle.RESULT, false, error.place(), "the test fails later with %s, at %s"
                     .formatted(Verdicts.describe(failure), Location.brief(stack.own().getFirst())));
-        } else if (error.handlers.isEmpty() && !isOfSameCall(stack) && !error.isIn(failure)) {
+        } else if (error.handlers.isEmpty() && !isOfSameCall(stack) && !error.isIn(failure) && !mayBeInReply()) {
             judgeSilence(); // A handler may have returned a value that says so, but the JDK has hidden this error.
         }
+    }
+
+    /** Returns whether a server may have reported the error in the words of its protocol. */
+    private boolean mayBeInReply() {
+        return error.hasAnsweredClient && !error.isOfDriver();
     }
 
     /** Returns whether the call that got the error has failed, or has returned a value that says so. */
@@ -67,12 +72,8 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
             return false;
         }
         boolean isBroken = stack.isOfMain() && CauseChain.root(failure) instanceof RuntimeException;
-        // The reply of a server can report the error in the words of its protocol.
-        if (!isBroken && error.hasAnsweredClient && !error.isOfDriver()) {
-            return false;
-        }
         // A log is all that background work has to report its own errors in.
         boolean hasCaller = error.isOfDriver() || error.call == SystemCall.CALLBACK;
-        return isBroken || ((hasCaller || !error.isLogged) && !isTold());
+        return isBroken || ((hasCaller || !error.isLogged) && !mayBeInReply() && !isTold());
     }
 }

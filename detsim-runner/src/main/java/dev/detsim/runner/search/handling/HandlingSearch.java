@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
 public final class HandlingSearch implements CaseSearch<HandlingResults> {
     /** The number of cases that are chosen together, unless there are more workers. Their results count in that order. */
     private static final int BATCH = 32;
+    /** The size of the first batch. Later ones double, so that an early finding does not wait for many other cases. */
+    private static final int FIRST_BATCH = 4;
     /** The real time that a JVM may need for its first run of a service. It gets at most half of the budget. */
     private static final Duration WARM_UP = Duration.ofSeconds(60);
 
@@ -141,7 +143,8 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
                     .<Case>map(whole -> () -> whole == first || !slice.isOver() ? list(whole, slice, share) : () -> {})
                     .toList();
         }
-        var batch = Stream.generate(agenda::next).limit(Math.min(size, share.limit() - cases)).flatMap(Optional::stream)
+        var batch = Stream.generate(agenda::next)
+                .limit(Math.min(Math.clamp(cases, FIRST_BATCH, size), share.limit() - cases)).flatMap(Optional::stream)
                 .toList();
         dropped += batch.size();
         return batch.stream().<Case>map(chosen -> () -> {
