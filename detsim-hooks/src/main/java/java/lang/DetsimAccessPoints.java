@@ -138,7 +138,7 @@ public final class DetsimAccessPoints {
     static void within(Object changed) {
         DetsimContinuation thread = inPlainWorld(WITHIN_JDK);
         if (thread != null && thread.called == changed) {
-            count(WITHIN_JDK);
+            count(DetsimLogCalls.site(WITHIN_JDK));
         }
     }
 
@@ -161,7 +161,7 @@ public final class DetsimAccessPoints {
     static void withinEntered() {
         DetsimContinuation thread = inPlainWorld(WITHIN_JDK);
         if (thread != null && thread.isInCalled) {
-            count(WITHIN_JDK);
+            count(DetsimLogCalls.site(WITHIN_JDK));
         }
     }
 
@@ -192,7 +192,7 @@ public final class DetsimAccessPoints {
      */
     static void beforeInitializing(Class<?> type) {
         if (DetsimMode.active != 0 && Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null
-                && c.current != null && c.current.pins > 0) {
+                && c.current != null && c.current.pins > 0 && !c.current.skipsPoint()) {
             access("initialize #1 in ".concat(type.getName()).concat(".<clinit>()").hashCode() << 1);
         }
     }

@@ -172,7 +172,7 @@ public final class DetsimCallPoints {
     @DontInline
     private static void countFrequent(int site) {
         DetsimContinuation thread = DetsimCarrier.running();
-        if (thread != null && !thread.isInSharedInitializer()
+        if (thread != null && !thread.isInSharedInitializer() && !thread.skips(site)
                 && (thread.world.hasPlainPoints || ++thread.frequentCalls % FREQUENT_CALLS == 0)) {
             DetsimAccessPoints.access(site);
         }

@@ -96,7 +96,7 @@ public final class DetsimPollingLoops {
     @ForceInline
     private static @Nullable DetsimContinuation observed() {
         return Thread.currentCarrierThread() instanceof DetsimCarrier c && c.inside != null && c.current != null
-                && !c.current.isInSharedInitializer() ? c.current : null;
+                && !c.current.isInSharedInitializer() && !c.current.isInFreeCall ? c.current : null;
     }
 
     @DontInline

@@ -23,6 +23,12 @@ public abstract class DetsimStandardStreams {
     /** Returns whether a stream is the initial standard output or error of a process. */
     public abstract boolean isStandard(PrintStream stream);
 
+    /** Notes that the program has an appender or a handler through which it can read what is logged. */
+    public abstract void logsAreRead();
+
+    /** Returns whether the program has such an appender, or the calling process has redirected a standard stream. */
+    public abstract boolean areLogsRead();
+
     /** Records a log entry of the calling thread, with its exception or null. The logger itself prints the entry. */
     public abstract void logged(Object line, @Nullable Throwable thrown);
 

@@ -1,33 +1,90 @@
 package dev.detsim.agent.rewrite;
 
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Marks the entry points of logging libraries. None of them promises that one call happens before another, whatever locks it takes. */
-final class LogCalls {
-    private static final String CALLS = "java/lang/DetsimUnorderedCalls";
+/**
+ * Marks the entry points of logging libraries, for two purposes. {@code DetsimLogCalls} makes such calls free. The race detector takes no
+ * order from them, because no library promises that one call happens before another, whatever locks it takes.
+ */
+public final class LogCalls {
+    private static final String FREE_CALLS = "java/lang/DetsimLogCalls";
+    private static final String UNORDERED_CALLS = "java/lang/DetsimUnorderedCalls";
+    private static final Pattern LIBRARIES = Pattern.compile(DetsimLogCalls.LIBRARIES);
     private static final Pattern ENTRY_POINTS = Pattern.compile("java/util/logging/Logger|(ch/qos/logback|org/slf4j"
             + "|org/apache/logging|org/apache/log4j|org/apache/commons/logging|org/jboss/logging|org/jboss/logmanager|org/tinylog)"
             + "/.*(Logger|Log|Category|LoggerFactory|LogFactory|LogManager|EventBuilder|LogBuilder|MDC|ThreadContext)");
+    /** Log4j 2 attaches appenders to this class, too. */
+    private static final String LOGGER_CONFIG = "org/apache/logging/log4j/core/config/LoggerConfig";
     /** A thread can hand over an appender or a handler through these methods. */
     private static final Pattern CONFIGURATION = Pattern.compile("<init>|.*clinit.*|.*(Appender|Handler|Filter)s?");
+    private static final Pattern SHARES_APPENDER = Pattern.compile("addAppender|getAppender|addHandler");
 
     private LogCalls() {
     }
 
-    /** Inserts the hooks, outside all others. */
-    static void insert(ClassNode type, MethodNode method, HookCode code) {
-        if ((method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC)) == Opcodes.ACC_PUBLIC
-                && ENTRY_POINTS.matcher(type.name).matches() && !CONFIGURATION.matcher(method.name).matches()) {
-            code.wrap(type, hook("enterLogger"), () -> hook("exit"), false);
+    /** Returns whether the class with this internal name gets the hooks of {@code DetsimLogCalls}. */
+    public static boolean concern(String name) {
+        return ENTRY_POINTS.matcher(name).matches() || name.equals(LOGGER_CONFIG);
+    }
+
+    /** Returns such a class with its hooks. */
+    static byte[] insertFreeCalls(byte[] classFile) {
+        ClassReader reader = new ClassReader(classFile);
+        ClassNode type = new ClassNode();
+        reader.accept(type, ClassReader.EXPAND_FRAMES);
+        for (MethodNode method : type.methods) {
+            if (method.instructions.size() == 0) {
+                continue;
+            }
+            if (isEntryPoint(type, method)) {
+                new HookCode(method).wrap(type, hook(FREE_CALLS, "enter"), () -> hook(FREE_CALLS, "exit"), false);
+            } else if (SHARES_APPENDER.matcher(method.name).matches()) {
+                new HookCode(method).first(hook(FREE_CALLS, "sharesAppender"));
+            }
+        }
+        ClassWriter writer = new ClassWriter(reader, ClassWriter.COMPUTE_MAXS);
+        type.accept(writer);
+        return writer.toByteArray();
+    }
+
+    /**
+     * Lets free calls skip the scheduling points of a method, if it belongs to a logging library. The project's own classes, and those
+     * that {@code detsim.memory} names, keep their points.
+     */
+    public static void markSites(String owner, MethodNode method, AccessLevel level, IntPredicate isSite) {
+        if (level == AccessLevel.OWN || level == AccessLevel.MEMORY || !LIBRARIES.matcher(owner).matches()) {
+            return;
+        }
+        for (AbstractInsnNode i : method.instructions.toArray()) {
+            if (i instanceof LdcInsnNode constant && constant.cst instanceof Integer site && isSite.test(site)) {
+                method.instructions.insert(i,
+                        new MethodInsnNode(Opcodes.INVOKESTATIC, FREE_CALLS, "site", "(I)I", false));
+            }
         }
     }
 
-    private static AbstractInsnNode[] hook(String name) {
-        return new AbstractInsnNode[] {new MethodInsnNode(Opcodes.INVOKESTATIC, CALLS, name, "()V", false)};
+    /** Inserts the race detector's hooks, outside all its others. */
+    static void insert(ClassNode type, MethodNode method, HookCode code) {
+        if (isEntryPoint(type, method)) {
+            code.wrap(type, hook(UNORDERED_CALLS, "enterLogger"), () -> hook(UNORDERED_CALLS, "exit"), false);
+        }
+    }
+
+    private static boolean isEntryPoint(ClassNode type, MethodNode method) {
+        return (method.access & (Opcodes.ACC_PUBLIC | Opcodes.ACC_SYNTHETIC)) == Opcodes.ACC_PUBLIC
+                && ENTRY_POINTS.matcher(type.name).matches() && !CONFIGURATION.matcher(method.name).matches();
+    }
+
+    private static AbstractInsnNode[] hook(String owner, String name) {
+        return new AbstractInsnNode[] {new MethodInsnNode(Opcodes.INVOKESTATIC, owner, name, "()V", false)};
     }
 }

@@ -1,7 +1,9 @@
 package dev.detsim.agent.rewrite;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.FieldInsnNode;
@@ -17,6 +19,7 @@ public final class SiteIds {
     private final int formerMethod;
     private final int origin;
     private final Map<String, Integer> earlier = new HashMap<>();
+    private final Set<Integer> ids = new HashSet<>();
 
     SiteIds(ClassSites sites, String method, int formerMethod, AccessLevel level) {
         this.sites = sites;
@@ -27,12 +30,23 @@ public final class SiteIds {
 
     /** Returns the id of a new site before the instruction {@code access}. */
     public int next(AbstractInsnNode access) {
-        return sites.add(method, operation(access), formerId(access)) | origin;
+        return add(operation(access), access);
     }
 
     /** Returns the id of a new site for an object that a call hands to JDK code. The call may have a site of its own, too. */
     int passedTo(MethodInsnNode call) {
-        return sites.add(method, "pass " + callee(call), formerId(call)) | origin;
+        return add("pass " + callee(call), call);
+    }
+
+    private int add(String operation, AbstractInsnNode access) {
+        int id = sites.add(method, operation, formerId(access)) | origin;
+        ids.add(id);
+        return id;
+    }
+
+    /** Returns whether a number is the id of one of the method's sites. */
+    public boolean contains(int id) {
+        return ids.contains(id);
     }
 
     private static String operation(AbstractInsnNode access) {

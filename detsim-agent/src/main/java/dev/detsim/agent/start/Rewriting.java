@@ -11,6 +11,7 @@ import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.InheritedMethods;
 import dev.detsim.agent.rewrite.JdkRaceHooks;
 import dev.detsim.agent.rewrite.JnaBodies;
+import dev.detsim.agent.rewrite.LogCalls;
 import dev.detsim.agent.rewrite.NativeBodies;
 import dev.detsim.agent.rewrite.NativeGuards;
 import dev.detsim.agent.statics.StaticsTransformer;
@@ -241,7 +242,7 @@ final class Rewriting implements ClassFileTransformer {
     }
 
     private byte @Nullable [] byTable(String name, byte[] classFile, boolean concerned, Fallbacks fallbacks) {
-        Rewritten rewritten = concerned || JdkRaceHooks.concern(name)
+        Rewritten rewritten = concerned || JdkRaceHooks.concern(name) || LogCalls.concern(name)
                 ? rewriterOf(name).rewrite(name, classFile, fallbacks) : null;
         return rewritten == null ? null : rewritten.classFile();
     }

@@ -4,6 +4,7 @@ import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.AccessPoints;
 import dev.detsim.agent.rewrite.CallPoints;
 import dev.detsim.agent.rewrite.ClassSites;
+import dev.detsim.agent.rewrite.LogCalls;
 import dev.detsim.agent.rewrite.PollingLoops;
 import dev.detsim.agent.rewrite.RaceHooks;
 import dev.detsim.agent.rewrite.SiteIds;
@@ -53,6 +54,7 @@ final class PointInserter {
                             i -> i instanceof MethodInsnNode call && !Probes.isInit(call.name)));
                 }
                 hasRaceHooks |= RaceHooks.ON && races.insert(method, level, isProbe);
+                LogCalls.markSites(site.node().name, method, level, sites::contains);
             }
         }
         if (changed) {

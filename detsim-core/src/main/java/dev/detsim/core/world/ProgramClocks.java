@@ -76,7 +76,7 @@ final class ProgramClocks {
     /** Charges a read of the clock, and returns the virtual time. */
     private long read(@Nullable SimThread reader) {
         if (reader != null && !isInitializing(reader)) {
-            if (reader.isObserved() && reader.iterationCost.readsClock()) {
+            if (reader.isObserved() && !reader.skipsPoint() && reader.iterationCost.readsClock()) {
                 reader.loopIterations++;
             }
             points.call(reader, CpuTime.CLOCK_READ_NANOS);

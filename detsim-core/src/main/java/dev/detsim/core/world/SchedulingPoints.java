@@ -36,6 +36,7 @@ final class SchedulingPoints {
     void beforeEffect(SimThread thread, Point at) {
         stepper.unwinder.endIfDead(thread);
         thread.stack.check();
+        thread.endFreeCall();
         if (at == Point.NETWORK && repeatsVainCall(thread)) {
             spin(CpuTime.YIELD_NANOS);
         }
@@ -59,7 +60,9 @@ final class SchedulingPoints {
         SimThread thread = threads.running();
         if (thread != null && !thread.dead) {
             try {
-                stepper.point(thread, at);
+                if (!thread.skipsPoint()) {
+                    stepper.point(thread, at);
+                }
             } catch (StackOverflowError e) {
                 // Only counts are lost, because a preemption or delay checks the stack first.
             }
@@ -83,6 +86,7 @@ final class SchedulingPoints {
         SimThread thread = threads.running();
         if (thread != null && !thread.dead) {
             thread.stack.checkExcess();
+            thread.endFreeCall();
             stepper.spin(thread, nanos);
         } else {
             countDeadSpin(thread);
@@ -107,14 +111,15 @@ final class SchedulingPoints {
 
     /** Only the first run of a JVM makes the calls of a shared initializer, so they have their own count. */
     private static boolean repeatsVainCall(SimThread thread) {
-        return thread.initializer() == null ? thread.state.repeatsVainCall() : thread.initializer().repeatsVainCall();
+        return thread.initializer() != null ? thread.initializer().repeatsVainCall()
+                : !thread.skipsPoint() && thread.state.repeatsVainCall();
     }
 
     /** Passes a short call that is no scheduling point unless the thread's time slice is over. */
     void call(SimThread thread, int nanos) {
         if (thread.dead) {
             countDeadSpin(thread);
-        } else {
+        } else if (!thread.skipsPoint()) {
             thread.stack.checkExcess();
             stepper.call(thread, nanos);
         }
@@ -123,6 +128,7 @@ final class SchedulingPoints {
     /** Implements {@code Thread.yield}. */
     void yieldNow(SimThread thread) {
         if (!thread.dead) {
+            thread.endFreeCall();
             thread.state.yieldsCarrier();
             stepper.yieldNow(thread);
         }

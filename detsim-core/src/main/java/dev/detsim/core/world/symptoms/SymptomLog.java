@@ -123,6 +123,9 @@ public final class SymptomLog {
             observer.logged(thread, symptom.text(), original);
         }
         Objects.requireNonNull(throttle).logged(thread.state, symptom.form());
+        if (throttle.isOn()) {
+            thread.endFreeCall(); // The thread must be able to pay for a repeated warning.
+        }
         return symptom;
     }
 
