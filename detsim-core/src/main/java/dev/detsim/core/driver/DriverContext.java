@@ -14,6 +14,7 @@ import dev.detsim.core.trace.ThreadStack;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -148,6 +149,14 @@ public interface DriverContext {
      * not, and has to draw the same.
      */
     void work(LongSupplier nanos);
+
+    /**
+     * Returns a condition that holds while the calling thread only writes to files and fsyncs them. It ends when the thread waits, uses
+     * the network, reads, opens, renames or deletes a file, or ends. All calls within one such burst return the same object.
+     */
+    default BooleanSupplier burst() {
+        return () -> false;
+    }
 
     /** Runs a wait of the calling thread that a fault causes, and that therefore does not count as a slow reaction of its process. */
     default void stall(Runnable wait) {

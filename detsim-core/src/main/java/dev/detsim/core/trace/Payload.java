@@ -92,7 +92,7 @@ public sealed interface Payload {
      * A restarted process looks at a file or directory that it has not written itself.
      *
      * @param state     what it finds, such as {@code is missing} or {@code has 3 bytes}
-     * @param isContent whether it opens or lists the path, and does not only ask for its attributes
+     * @param isContent whether it reads or lists the path, and does not only open it or ask for its attributes
      * @param realPath  the path with its symbolic links resolved
      */
     record RecoveryRead(String path, String state, boolean isContent, ThreadStack stack,

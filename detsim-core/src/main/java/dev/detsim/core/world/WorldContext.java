@@ -39,7 +39,10 @@ import dev.detsim.core.world.lifecycle.Processes;
 import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -50,6 +53,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link DriverContext}. */
 final class WorldContext implements DriverContext {
+    /** The calls that can come between a write and its fsync. */
+    private static final Set<SystemCall> IN_BURST = EnumSet.of(SystemCall.APPEND, SystemCall.OVERWRITE,
+            SystemCall.TRUNCATE, SystemCall.LOOKUP, SystemCall.OTHER_DISK, SystemCall.FSYNC);
+
     private static final Reason WORKS = new Reason("simulated disk or network latency", false);
     private static final JavaNioAccess BUFFERS = SharedSecrets.getJavaNioAccess();
     private final PublishedPorts publishedPorts = new PublishedPorts();
@@ -226,10 +233,19 @@ final class WorldContext implements DriverContext {
     private void point(Point at, SystemCall call, Supplier<String> what) {
         SimThread t = threads.running();
         if (t != null) {
+            if (!IN_BURST.contains(call)) {
+                t.endBurst();
+            }
             effects.next(t, call, what);
             t.process.startUp().usesDevice(now());
             points.beforeEffect(t, at);
         }
+    }
+
+    @Override
+    public BooleanSupplier burst() {
+        SimThread t = threads.running();
+        return t == null ? DriverContext.super.burst() : t.burst();
     }
 
     @Override

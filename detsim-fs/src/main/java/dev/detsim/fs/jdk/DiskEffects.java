@@ -91,6 +91,9 @@ final class DiskEffects {
     }
 
     private void point(SystemCall call, String what, String name, @Nullable OpenFile file) {
+        if (call == SystemCall.FSYNC && file != null) {
+            file.inode().syncProgress().syncBegins(world.burst());
+        }
         world.point(call, () -> brief(what, name));
         disks.faults().awaitAnswer(file);
         world.work(cached);
@@ -102,18 +105,21 @@ final class DiskEffects {
 
     /** Passes the moment inside a synchronous write at which its bytes are written, but not yet durable. */
     void syncing(OpenFile file) {
+        file.inode().syncProgress().syncBegins(world.burst());
         world.operation(disks.process().host(), Operation.FSYNC, () -> brief("sync-write", file.name()));
     }
 
     /** To be called between two pages of a write: others may look at the file. */
-    void copying() {
+    void copying(OpenFile file) {
+        file.inode().syncProgress().written(world.burst());
         world.point(Point.DISK);
         world.work(cached);
     }
 
     /** To be called before an fsync, after its point: others run while the disk works. */
-    void force() {
+    void force(OpenFile file) {
         world.work(forced);
+        file.inode().syncProgress().syncEnds(world.burst());
     }
 
     private DiskTimes times() {
@@ -159,10 +165,20 @@ final class DiskEffects {
         return disks.faults().errorOf(found == null ? SystemCall.CREATE : SystemCall.OPEN, path);
     }
 
-    /** Notes that a process is about to open a file or to list a directory, and returns its disk. */
-    Disk opening(Disk disk, String path) {
+    /** Notes that a process is about to list a directory, and returns its disk. */
+    Disk listing(Disk disk, String path) {
         recovery.add(disk, path, true);
         return disk;
+    }
+
+    /** Notes that a process is about to open a file without truncating it. */
+    void opening(String path, int flags) {
+        recovery.open(disks.current(), path, (flags & OpenFlags.O_ACCMODE) == OpenFlags.O_RDONLY);
+    }
+
+    /** Notes that a process is about to read, map or list an open file. */
+    void reading(OpenFile file) {
+        recovery.read(disks::current, file.inode());
     }
 
     /** Has a scheduling point, creates or removes a name, and marks that if it succeeded. */
@@ -226,6 +242,7 @@ final class DiskEffects {
     /** Marks the {@code n} bytes that were written from {@code start} on. */
     void written(OpenFile file, ByteBuffer from, int start, int n) {
         watches.changed();
+        file.inode().syncProgress().written(world.burst());
         world.fold(Kind.DISK, from, start, n);
         world.count("disk writes", 1);
         world.count("disk bytes", n);

@@ -73,7 +73,7 @@ final class FileCalls implements DetsimFileCalls {
     public String @Nullable [] list(File file) {
         String path = file.getAbsolutePath();
         List<String> names =
-                effects.open(path, 0) != 0 ? null : effects.opening(disks.current(), path).list(path).value();
+                effects.open(path, 0) != 0 ? null : effects.listing(disks.current(), path).list(path).value();
         return names == null ? null : names.toArray(String[]::new);
     }
 

@@ -21,7 +21,7 @@ record Forces(HostDisks disks, DiskEffects effects, MappedFiles mapped) {
 
     /** The bytes from {@code from} on, and before {@code to}. */
     int sync(OpenFile file, long from, long to) {
-        effects.force();
+        effects.force(file);
         mapped.settle(file.inode());
         boolean fails = disks.faults().errorOf(SystemCall.FSYNC, file) != 0;
         int refused = file.inode() instanceof RegularFile ? force(file, from, to, fails)

@@ -79,6 +79,7 @@ final class MappedFiles {
 
     /** {@code mmap(2)}: the address. */
     long map(OpenFile file, int protection, long position, long length) throws IOException {
+        effects.reading(file);
         if (protection == PRIVATE) {
             DetsimMappedMemory copy = take(length);
             copy(file, position, length, copy, 0);

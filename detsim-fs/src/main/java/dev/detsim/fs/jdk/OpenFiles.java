@@ -60,7 +60,7 @@ final class OpenFiles {
             return -Errno.EMFILE;
         }
         if ((flags & OpenFlags.O_TRUNC) == 0) {
-            effects.opening(disks.current(), path);
+            effects.opening(path, flags);
         }
         Opened opened = disks.current().open(path, flags, mode, disks.now());
         OpenFile file = opened.file();
@@ -147,6 +147,7 @@ final class OpenFiles {
 
     private int readShared(int fd, OpenFile file, ByteBuffer to, long position) {
         effects.point("read", file);
+        effects.reading(file);
         if (disks.faults().strike(DiskError.READ, file) || disks.faults().errorOf(SystemCall.READ, file) != 0) {
             return -Errno.EIO;
         }

@@ -204,7 +204,7 @@ final class PathCalls implements DetsimPathCalls {
         if (error != 0) {
             return error;
         }
-        Disk disk = effects.opening(disks.current(), path);
+        Disk disk = effects.listing(disks.current(), path);
         return disks.process().files().hasRoom() ? stream(disk.list(path), path) : -Errno.EMFILE;
     }
 
@@ -224,6 +224,7 @@ final class PathCalls implements DetsimPathCalls {
         if (file == null) {
             return -Errno.EBADF;
         }
+        effects.reading(file);
         Found<List<String>> found = disk().list(file.inode());
         if (found.value() != null) {
             files.close(fd); // First, so that the stream takes over the descriptor.

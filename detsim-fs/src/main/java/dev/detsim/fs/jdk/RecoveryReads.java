@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +30,34 @@ final class RecoveryReads {
     private final DriverContext world;
     /** The reads that were recorded, by node and incarnation. */
     private final Map<String, Set<String>> seen = new TreeMap<>();
+    /** The paths of the files that were opened but not read yet, by node, incarnation and inode number. */
+    private final Map<String, String> unread = new TreeMap<>();
 
     RecoveryReads(DriverContext world) {
         this.world = world;
     }
 
-    /** Records the first look of a process at a path, and the first time that it opens or lists it. A missing resource does not count. */
+    /** Records that a process opens a path. That is a read only if it wants to read a file that is missing. */
+    void open(Disk disk, String path, boolean isForReading) {
+        if (!world.isRecording() || world.process().incarnation() == 1) {
+            return;
+        }
+        Inode found = disk.look(path, true).value();
+        if (found != null && seenByCaller().size() < MOST_READS) {
+            unread.put(caller() + "/" + found.number(), path);
+        }
+        add(disk, path, isForReading && found == null);
+    }
+
+    /** Records the first read of an open file or directory, unless it has lost the path under which it was opened. */
+    void read(Supplier<Disk> disk, Inode file) {
+        String path = unread.isEmpty() ? null : unread.remove(caller() + "/" + file.number());
+        if (path != null && file.equals(disk.get().look(path, true).value())) {
+            add(disk.get(), path, true);
+        }
+    }
+
+    /** Records the first look of a process at a path, and the first time that it reads or lists it. A missing resource does not count. */
     void add(Disk disk, String path, boolean isContent) {
         if (!world.isRecording() || world.process().incarnation() == 1 || DetsimLoaderCall.isActive()) {
             return;
@@ -67,8 +90,11 @@ final class RecoveryReads {
     }
 
     private Set<String> seenByCaller() {
-        return seen.computeIfAbsent(world.process().host().name() + "." + world.process().incarnation(),
-                _ -> new TreeSet<>());
+        return seen.computeIfAbsent(caller(), _ -> new TreeSet<>());
+    }
+
+    private String caller() {
+        return world.process().host().name() + "." + world.process().incarnation();
     }
 
     private static String describe(Disk disk, @Nullable Inode found) {

@@ -70,7 +70,7 @@ record Writes(HostDisks disks, DiskEffects effects, MappedFiles mapped, Forces f
     private void copyRest(OpenFile file, RegularFile written, ByteBuffer from, long position) {
         written.copying(() -> copy(file, from, position));
         try {
-            effects.copying();
+            effects.copying(file);
         } finally {
             written.copying(null);
         }

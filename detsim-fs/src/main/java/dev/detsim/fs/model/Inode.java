@@ -21,6 +21,7 @@ public abstract sealed class Inode permits Directory, RegularFile, SymbolicLink,
     private final long born;
     private @Nullable Directory directory;
     private String name = "";
+    private @Nullable SyncProgress syncProgress;
     /** Most have none. */
     private SortedMap<String, byte[]> extended = Collections.emptySortedMap();
 
@@ -31,6 +32,14 @@ public abstract sealed class Inode permits Directory, RegularFile, SymbolicLink,
         modified = now;
         changed = now;
         born = now;
+    }
+
+    /** Returns how close its changes are to an fsync. */
+    public final SyncProgress syncProgress() {
+        if (syncProgress == null) {
+            syncProgress = new SyncProgress();
+        }
+        return syncProgress;
     }
 
     /** The directory that it was last entered in, or null. */

@@ -28,6 +28,9 @@ public final class Losses {
     /** Why bytes of a file were not durable. */
     enum Cause {
         NOT_SYNCED("the file was not fsynced"),
+        JUST_WRITTEN("the power failed right after the write, before an fsync could follow"),
+        OWN_SYNC_CUT_OFF("the power failed between the write and the end of its fsync"),
+        LATER_SYNC_CUT_OFF("the power failed during a later fsync of the file"),
         DISK_FAULT("an injected disk fault kept it off the disk"),
         EITHER("the file was not fsynced, or an injected disk fault kept it off the disk");
 
@@ -124,7 +127,9 @@ public final class Losses {
     private static String words(Name name, Disk disk) {
         String result = name.now() == null ? " does not exist"
                 : name.before == null ? " exists again" : " is the old file again";
-        String notSynced = " was lost (directory " + name.at.parent().path() + " was not fsynced)";
+        String notSynced = (name.at.parent().syncProgress().isSyncing()
+                ? " was lost (the power failed during the fsync of directory %s)"
+                : " was lost (directory %s was not fsynced)").formatted(name.at.parent().path());
         if (name.cause == null || disk.isInMemory(name.at.parent())) {
             return result + ": it was on a file system in memory";
         }

@@ -60,8 +60,8 @@ final class UnsyncedBytes {
     }
 
     /** Returns why a power failure could lose bytes of the file now. */
-    Losses.Cause causeOfLoss() {
-        return unwritten.isEmpty() ? Losses.Cause.NOT_SYNCED
+    Losses.Cause causeOfLoss(SyncProgress progress) {
+        return unwritten.isEmpty() ? progress.cause()
                 : steps.isEmpty() ? Losses.Cause.DISK_FAULT : Losses.Cause.EITHER;
     }
 

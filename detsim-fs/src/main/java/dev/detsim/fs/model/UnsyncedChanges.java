@@ -48,6 +48,7 @@ final class UnsyncedChanges {
         int result = change.make(number, now);
         if (durable && !file.unsynced().isEmpty()) {
             files.add(file);
+            file.syncProgress().forgetWrites();
         }
         return result;
     }
@@ -154,7 +155,7 @@ final class UnsyncedChanges {
         for (int i = 0; i < files.size(); i++) {
             RegularFile file = files.get(i);
             long size = file.size();
-            Losses.Cause cause = file.unsynced().causeOfLoss();
+            Losses.Cause cause = file.unsynced().causeOfLoss(file.syncProgress());
             lost.bytes(file, size, file.unsynced().powerLost(drawFile(i, disk, chance)), cause);
         }
         names.clear();
