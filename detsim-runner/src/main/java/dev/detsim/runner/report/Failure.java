@@ -42,8 +42,8 @@ public record Failure(Subject test, RunResult first, List<RunResult> others,
     }
 
     /** Returns the lines that follow the {@link #headline} on a console. */
-    public static List<String> firstLines(RunResult result) {
-        return Stream.concat(causes(result), new FailureMessage(result).brief().stream()).toList();
+    public static List<String> firstLines(Subject test, RunResult result) {
+        return Stream.concat(causes(result), new FailureMessage(result).brief(OwnFrames.of(test)).stream()).toList();
     }
 
     /** Returns an indented line for each reason why a server was out of service at the failure. */

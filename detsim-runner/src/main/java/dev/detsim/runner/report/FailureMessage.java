@@ -65,10 +65,10 @@ final class FailureMessage {
     }
 
     /** Returns the lines after the headline for a console: a few of the message, and the innermost frames of the program. */
-    List<String> brief() {
+    List<String> brief(OwnFrames own) {
         var lines = lines();
         var rest = lines.stream().skip(sentence(lines)).map(line -> shortened(line)).toList();
-        var frames = run.failure().stream().flatMap(thrown -> Frames.brief(thrown, MOST_FRAMES).stream());
+        var frames = run.failure().stream().flatMap(thrown -> Frames.brief(thrown, MOST_FRAMES, own).stream());
         return Stream.concat(
                 (listsThreads() ? Plain.first(rest, MOST_SUMMARY_LINES) : withRemedy(rest)).stream(),
                 listsThreads() ? Stream.empty() : frames).map(line -> "  " + line).toList();

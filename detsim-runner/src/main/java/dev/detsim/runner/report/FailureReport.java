@@ -85,7 +85,7 @@ public final class FailureReport {
         var run = explanation.first();
         var headline = "seed %d %s: %s".formatted(run.seed(), Failure.verb(run), Failure.headline(run));
         var command = "\nreproduce: " + commandWithAdvice(explanation.failure());
-        var place = run.failure().flatMap(Frames::origin).map(frame -> "\n  at " + Location.original(frame));
+        var place = run.failure().flatMap(thrown -> Frames.ownFrame(thrown, OwnFrames.of(explanation.subject())).or(() -> Frames.origin(thrown))).map(frame -> "\n  at " + Location.original(frame));
         return error(headline + command, headline + place.orElse("") + command + "\n" + shared.reference(),
                 run.failure().orElse(null));
     }

@@ -4,6 +4,7 @@ import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.trace.DeviceCall;
 import dev.detsim.core.trace.Durations;
+import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.runner.cause.Recovery;
@@ -72,11 +73,13 @@ final class FaultSections {
                 + finding.passing().map("; in the passing run, it "::concat).orElse(""));
     }
 
-    static Optional<String> recovery(List<Recovery.Finding> findings, int frames) {
+    static Optional<String> recovery(List<Recovery.Finding> findings, int frames, OwnFrames own) {
         return findings.stream()
                 .map(finding -> "Recovery: " + state(finding) + "\n  " + Plain.name(finding.event().place())
                         + (finding.read().isContent() ? " reads it" : " looks for it")
-                        + in(finding.read().stack(), frames))
+                        + in(finding.read().stack(), frames)
+                        + own.missingFrom(finding.read().stack().outline(frames), finding.read().stack().frames().stream())
+                                .map(frame -> " < … < " + Location.brief(frame)).orElse(""))
                 .reduce((first, second) -> first + "\n" + second);
     }
 

@@ -16,27 +16,43 @@ import java.util.stream.Stream;
 /** Stack traces as a user wants them: without the frames of detsim and of the JDK's machinery under it. */
 final class Frames {
     private static final int SHOWN = 5;
+    private static final int MOST_CAUSES = 100;
 
     private Frames() {
     }
 
-    /** Returns a few lines with the program's innermost frames in an exception, and its root cause if that says more. */
-    static List<String> brief(Throwable failure, int most) {
-        var lines = new ArrayList<>(at(ProgramFrames.of(failure), most));
+    /**
+     * Returns a few lines with the program's innermost frames in an exception, and its root cause if that says more. If the innermost frames
+     * belong to libraries, the user's own frame follows them.
+     */
+    static List<String> brief(Throwable failure, int most, OwnFrames own) {
+        var lines = new ArrayList<>(at(ProgramFrames.of(failure), most, own));
         var root = CauseChain.root(failure);
         boolean isOfWorkload = Arrays.stream(root.getStackTrace()).limit(1)
                 .anyMatch(frame -> frame.getClassName().startsWith("dev.detsim.workload."));
         if (!isOfWorkload && (!Arrays.equals(root.getStackTrace(), failure.getStackTrace())
                 || !failure.toString().contains(root.toString()))) {
             lines.add("caused by " + Plain.line(root.toString().strip().lines().findFirst().orElse("")));
-            lines.addAll(at(isOurs(root) ? Arrays.stream(root.getStackTrace()) : ProgramFrames.of(root), most));
+            lines.addAll(at(isOurs(root) ? Arrays.stream(root.getStackTrace()) : ProgramFrames.of(root), most, own));
+        }
+        if (own.innermost(Stream.concat(ProgramFrames.of(failure), ProgramFrames.of(root))).isEmpty()) {
+            ownFrame(failure, own).ifPresent(frame -> lines.add("wrapped at " + Location.original(frame)));
         }
         return lines;
     }
 
-    private static List<String> at(Stream<StackTraceElement> frames, int most) {
-        return frames.filter(frame -> !ProgramFrames.isOfProgram(frame) || Location.isShown(frame)).limit(most)
-                .map(frame -> "at " + Location.original(frame)).toList();
+    private static List<String> at(Stream<StackTraceElement> frames, int most, OwnFrames own) {
+        var all = frames.filter(frame -> !ProgramFrames.isOfProgram(frame) || Location.isShown(frame)).toList();
+        var first = all.stream().limit(most).toList();
+        return Stream.concat(first.stream().map(frame -> "at " + Location.original(frame)),
+                own.missingFrom(first, all.stream()).stream()
+                        .map(frame -> (all.indexOf(frame) > most ? "… at " : "at ") + Location.original(frame)))
+                .toList();
+    }
+
+    /** Returns the innermost frame of the project's own classes, in an exception or else in its causes. */
+    static Optional<StackTraceElement> ownFrame(Throwable failure, OwnFrames own) {
+        return own.innermost(CauseChain.first(failure, MOST_CAUSES).flatMap(ProgramFrames::of));
     }
 
     /** Returns the whole stack trace, with causes and suppressed exceptions. */

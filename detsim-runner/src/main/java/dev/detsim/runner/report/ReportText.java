@@ -66,7 +66,7 @@ final class ReportText {
                     .collect(Collectors.joining("\n"));
         }
         var head = new ArrayList<>(List.of(headline()));
-        head.addAll(message.brief());
+        head.addAll(firstLines());
         head.addAll(cause(story.hasRace() ? MOST_ITEMS / 2 : MOST_ITEMS, MOST_FRAMES));
         var tail = new ArrayList<String>();
         if (story.events().stream().noneMatch(event -> event.kind() == Kind.ACCESS || event.kind() == Kind.DISK)) {
@@ -98,7 +98,7 @@ final class ReportText {
     String full(List<String> footer) {
         var text = new ArrayList<>(isOfHandling() ? handling() : List.of(headline()));
         if (!isOfHandling()) {
-            text.addAll(message.brief());
+            text.addAll(firstLines());
             text.addAll(cause(Integer.MAX_VALUE, Integer.MAX_VALUE));
         }
         chain(Story.LINES_IN_FILES).ifPresent(text::add);
@@ -118,6 +118,10 @@ final class ReportText {
                     .formatted(whichRun(), Timeline.full(story.events())));
         }
         return String.join("\n", text);
+    }
+
+    private List<String> firstLines() {
+        return message.brief(OwnFrames.of(explanation.subject()));
     }
 
     private static long lineCount(List<String> sections) {

@@ -104,7 +104,7 @@ final class Story {
     Optional<String> decisiveMoments(int frames) {
         return Stream
                 .of(stall.map(found -> FaultSections.stall(found, frames)),
-                        FaultSections.recovery(chain.recovery(), frames),
+                        FaultSections.recovery(chain.recovery(), frames, OwnFrames.of(explanation.subject())),
                         cause().pair().map(_ -> DecisiveMoments.of(cause(), chain.racingAccesses(), requests, frames)),
                         cause().window().map(window -> FaultSections.window(window, frames)))
                 .flatMap(Optional::stream).reduce((first, second) -> first + "\n" + second);

@@ -130,7 +130,7 @@ final class LiveLog implements FindingLog {
                 lines.add(headline(finding, run));
                 lines.addAll(
                         finding.check().has(Check.Trait.LISTS_FINDINGS) ? Failure.causes(run).toList()
-                                : Failure.firstLines(run));
+                                : Failure.firstLines(setup.trial().subject(), run));
             } else if (isFirst && lines.isEmpty()) {
                 lines.add(headline(finding, run));
             }

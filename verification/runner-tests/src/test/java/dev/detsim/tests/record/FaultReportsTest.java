@@ -42,6 +42,14 @@ class FaultReportsTest {
     }
 
     @Test
+    void aTornRecordNamesTheOwnFrameTheCutOffFsyncAndTheRead() {
+        assertThat(firstScreen(FaultyPrograms::tornRecord))
+                .containsPattern("(?s)at .*org.h2.*… at \\S*FaultyPrograms.parse.*\nreproduce: ")
+                .containsPattern("Recovery: journal .*the power failed between the write and the end of its fsync.*\n"
+                        + "  store/main reads it in FaultyPrograms.readRecords");
+    }
+
+    @Test
     void aLossThatWasOverwrittenIsNotTheStateThatRecoveryFinds() {
         assertThat(firstScreen(FaultyPrograms::overwrittenLoss)).contains("Recovery: state has 1 byte: \"7\"")
                 .containsSubsequence("Timeline", "write 1 byte to next", "rename next -> state");

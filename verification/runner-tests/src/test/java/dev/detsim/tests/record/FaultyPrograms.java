@@ -1,6 +1,9 @@
 package dev.detsim.tests.record;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.FaultKind;
@@ -11,10 +14,13 @@ import dev.detsim.workload.CounterWorkload;
 import java.io.BufferedReader;
 import java.io.EOFException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -24,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import org.h2.security.CipherFactory;
 
 /** Programs that fail after a crash or a network fault. */
 final class FaultyPrograms {
@@ -69,6 +76,36 @@ final class FaultyPrograms {
         app.kill();
         app.restart();
         assertThat(app.call(FaultyPrograms::load)).isEqualTo("42");
+    }
+
+    /** Recovery opens its journal for appending before it reads it, and gives a torn record to a library. */
+    static void tornRecord(Sim sim) throws Exception {
+        Node store = sim.node("store").main(() -> {
+            try (var journal = FileChannel.open(Path.of("journal"), CREATE, WRITE, APPEND)) {
+                recover();
+                while (journal.isOpen()) {
+                    journal.write(ByteBuffer.wrap("AES\n".getBytes(UTF_8)));
+                    journal.force(false);
+                    Thread.sleep(100);
+                }
+            }
+        }).start();
+        sim.faults(Faults.swarm().only(FaultKind.POWER_OFF), List.of(store));
+        Thread.sleep(5_000);
+    }
+
+    private static void recover() throws IOException {
+        try (var in = Files.newInputStream(Path.of("journal"))) {
+            readRecords(in).forEach(FaultyPrograms::parse);
+        }
+    }
+
+    private static List<String> readRecords(InputStream in) throws IOException {
+        return new String(in.readAllBytes(), UTF_8).lines().toList();
+    }
+
+    private static void parse(String record) {
+        var _ = CipherFactory.getBlockCipher(record);
     }
 
     /** A restarted process looks for an optional resource, warns, and then fails because of its own file. */
