@@ -165,7 +165,7 @@ public final class Simulator {
                 each -> Worlds.run(each, body),
                 phrase -> System.err.println("detsim: the plan " + from.file() + ": " + phrase));
         PlanResult result = search.run(first -> CapturedState.hash(body) == captured ? PlanSearch.asEdited(saved, first)
-                : Optional.of(new PlanResult(PlanResult.Kind.NO_LONGER_APPLIES, SIDE_EFFECTS, options.plan(), first)));
+                : Optional.of(new PlanResult(PlanResult.Kind.INCONCLUSIVE, SIDE_EFFECTS, options.plan(), first)));
         System.err.println(result.line(from.file()));
         if (result.plan().equals(options.plan()) || result.run().tainted()) {
             return result.run();

@@ -10,14 +10,16 @@ import dev.detsim.RunResult;
  * @param run    the run of that plan
  */
 public record PlanResult(Kind kind, String detail, RunPlan plan, RunResult run) {
-    /** The three results. */
+    /** The results. */
     public enum Kind {
         /** The plan or one of its variants fails. */
         FAILS("fails"),
         /** Neither the plan nor any variant fails. */
         PASSES("passes"),
+        /** No run fails, but the plan's run no longer gets to one of its faults or operations. It can fail again if the bug returns. */
+        PASSES_BY_ANOTHER_PATH("passes"),
         /** The runs do not show whether the failure is still possible. */
-        NO_LONGER_APPLIES("no longer applies");
+        INCONCLUSIVE("is inconclusive");
 
         private final String words;
 
@@ -28,7 +30,7 @@ public record PlanResult(Kind kind, String detail, RunPlan plan, RunResult run) 
 
     /** Returns the line that reports the result for a plan file. */
     public String line(Object file) {
-        return "detsim: %sthe plan %s %s%s".formatted(kind == Kind.NO_LONGER_APPLIES ? "warning: " : "", file,
+        return "detsim: %sthe plan %s %s%s".formatted(kind == Kind.INCONCLUSIVE ? "warning: " : "", file,
                 kind.words, detail);
     }
 }

@@ -66,7 +66,7 @@ public final class PlanSearch {
     public static Optional<PlanResult> asEdited(SavedPlan saved, RunResult first) {
         return saved.origin() != Origin.EDITED ? Optional.empty()
                 : Optional
-                        .of(new PlanResult(Kind.NO_LONGER_APPLIES,
+                        .of(new PlanResult(Kind.INCONCLUSIVE,
                                 ": it was edited and does not fail as written, so no variant was tried."
                                         + " To try variants, delete the plan's comment [# trace hash]",
                                 saved.plan(), first));
@@ -82,7 +82,7 @@ public final class PlanSearch {
         if (needsSearch(first)) {
             return shortcut.apply(first).orElseGet(() -> search(first));
         }
-        return missedPlace(first).or(() -> whyUntested(first)).map(why -> inapplicable(why, first))
+        return missedPlace(first).or(() -> failedAssumption(first)).or(this::missingLine).map(why -> inconclusive(why, first))
                 .orElseGet(() -> result(Kind.PASSES, "; it states no failure, so it has no variants", first));
     }
 
@@ -123,7 +123,7 @@ public final class PlanSearch {
             return result(Kind.FAILS, " as written, but only in its second run", survey);
         }
         if (!survey.isSameAs(first)) {
-            return inapplicable("a second run of it differed from the first, so its variants would show nothing."
+            return inconclusive("a second run of it differed from the first, so its variants would show nothing."
                     + " Look for state that outlives a run", first);
         }
         Variants variants = new Variants(saved, survey.recording());
@@ -133,7 +133,7 @@ public final class PlanSearch {
         PlanResult passing = result(Kind.PASSES, "", first);
         for (long steps = 0; tried < most && steps < limit;) {
             if (isOver.getAsBoolean()) {
-                return otherFailure.orElse(inapplicable("the search was stopped after " + tried + " variants", first));
+                return otherFailure.orElse(inconclusive("the search was stopped after " + tried + " variants", first));
             }
             RunPlan variant = variants.next();
             RunResult run = runner.apply(quiet(variant));
@@ -192,12 +192,15 @@ public final class PlanSearch {
     /** {@code passing} is the first run that passed, because the saved plan itself may have missed the place of a delay. */
     private PlanResult notFound(RunResult first, Variants variants, PlanResult passing) {
         String none = "none of " + tried + " variants has its failure";
-        Optional<String> why = missedPlace(passing.run()).or(() -> whyUntested(first))
+        Optional<String> why = missedPlace(passing.run()).or(() -> failedAssumption(first))
                 .or(variants::whyUnanchored).or(() -> otherFaults(first));
-        return why.map(reason -> inapplicable(reason + "; " + none + anyFailureCounts(), first))
-                .orElseGet(() -> new PlanResult(Kind.PASSES,
-                        " all " + tried + " variants" + anyFailureCounts(), passing.plan(),
-                        passing.run()));
+        if (why.isPresent()) {
+            return inconclusive(why.get() + "; " + none + anyFailureCounts(), first);
+        }
+        String all = " all " + tried + " variants";
+        return missingLine().map(line -> result(Kind.PASSES_BY_ANOTHER_PATH, all + ", but " + line
+                + ", so it does not verify a fix. Keep it, because it can fail again if the bug returns" + anyFailureCounts(), first))
+                .orElseGet(() -> new PlanResult(Kind.PASSES, all + anyFailureCounts(), passing.plan(), passing.run()));
     }
 
     /** Another release may choose other faults from the same seed. */
@@ -213,18 +216,21 @@ public final class PlanSearch {
     }
 
     /** In a class with several tests, the aborted one may be the test that the plan was saved for. */
-    private Optional<String> whyUntested(RunResult run) {
+    private static Optional<String> failedAssumption(RunResult run) {
         return StatedFailure.allOf(run).filter(StatedFailure::isAssumption).findFirst()
-                .map(aborted -> "an assumption failed: " + StatedFailure.textOf(aborted))
-                .or(() -> missing.map("the run ended without [%s]"::formatted));
+                .map(aborted -> "an assumption failed: " + StatedFailure.textOf(aborted));
+    }
+
+    private Optional<String> missingLine() {
+        return missing.map("the run ended without [%s]"::formatted);
     }
 
     private static Optional<String> missedPlace(RunResult run) {
         return run.failure().filter(StatedFailure::isMissedPlace).map(StatedFailure::textOf);
     }
 
-    private PlanResult inapplicable(String why, RunResult first) {
-        return result(Kind.NO_LONGER_APPLIES, ": " + why, first);
+    private PlanResult inconclusive(String why, RunResult first) {
+        return result(Kind.INCONCLUSIVE, ": " + why, first);
     }
 
     private PlanResult result(Kind kind, String detail, RunResult first) {

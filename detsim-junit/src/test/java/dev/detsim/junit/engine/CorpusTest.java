@@ -116,7 +116,7 @@ class CorpusTest {
                 : bench.worlds.run(options, body);
         assertThat(run()).isEmpty();
         assertThat(bench.err())
-                .contains("detsim: warning: the plan " + plan + " no longer applies: it never came to that\n");
+                .contains("detsim: warning: the plan " + plan + " is inconclusive: it never came to that\n");
     }
 
     private void changeSeedFive(UnaryOperator<RunResult> change) {
@@ -132,7 +132,7 @@ class CorpusTest {
         changeSeedFive(run -> run.failedBy(new TestAbortedException("no quorum")));
         assertThat(run()).get().asString().startsWith("seed 8 failed");
         assertThat(bench.err()).contains("ran 2 plans from the corpus, 1 failed",
-                aborted + " no longer applies: an assumption failed: no quorum");
+                aborted + " is inconclusive: an assumption failed: no quorum");
         assertThat(aborted).hasContent("seed 5\n");
     }
 
@@ -161,9 +161,9 @@ class CorpusTest {
         engine.knobs.putAll(Map.of("detsim.corpus", corpus.toString(), "detsim.seeds", "1"));
         assertThat(engine.run(Samples.Outcomes.class, "failsFromSevenOn")).isEmpty();
         assertThat(engine.err())
-                .contains(fault + " no longer applies: the run ended without [fault kill server");
+                .contains(fault + " is inconclusive: the run ended without [fault kill server");
         assertThat(fault).content().startsWith("seed 3");
-        assertThat(engine.err()).contains(operation + " no longer applies: the run ended without [operation");
+        assertThat(engine.err()).contains(operation + " is inconclusive: the run ended without [operation");
     }
 
     /** The fake worlds give every variant the same run, so the runner decides which of them fails. */

@@ -37,13 +37,11 @@ public final class KeptPlan {
                 || explanation.first().steps() == 0) {
             return explanation;
         }
-        var plan =
-                explanation.trigger().filter(_ -> explanation.isDeterministic()).map(Reduction::plan).orElse(unshrunk);
         var target = Corpus.DEFAULT.toAbsolutePath();
         try {
             var name = new Corpus(target).fileFor(trial.subject(), nameOf(finding, explanation),
                     explanation.first().seed());
-            return explanation.keptBy(save(trial, explanation, plan).map(file -> "mkdir -p %s && cp %s %s"
+            return explanation.keptBy(save(trial, explanation, unshrunk).map(file -> "mkdir -p %s && cp %s %s"
                     .formatted(Shell.word(target.toString()), Shell.word(file.toString()),
                             Shell.word(name.toString()))));
         } catch (IOException | UncheckedIOException e) {
@@ -60,7 +58,7 @@ public final class KeptPlan {
     }
 
     /** A replay does not shrink, so it names the plan of the sweep that has found the same failure. */
-    private static Optional<Path> save(Trial trial, Explanation explanation, String plan) throws IOException {
+    private static Optional<Path> save(Trial trial, Explanation explanation, String unshrunk) throws IOException {
         var replays = trial.around().replays();
         var ofSweep = file(replays, explanation);
         var own =
@@ -71,8 +69,13 @@ public final class KeptPlan {
                 && states(ofSweep.get(), explanation.first())) {
             return ofSweep;
         }
-        return Optional.of(Files.writeString(own.get(),
-                Corpus.text(trial.subject(), Plain.text(Failure.headline(explanation.first())), plan)));
+        return Optional.of(Files.writeString(own.get(), text(trial, explanation, unshrunk)));
+    }
+
+    /** Returns the content of a file with the minimal plan of a failure, or else with the given plan. */
+    static String text(Trial trial, Explanation explanation, String unshrunk) {
+        return Corpus.text(trial.subject(), Plain.text(Failure.headline(explanation.first())),
+                explanation.trigger().filter(_ -> explanation.isDeterministic()).map(Reduction::plan).orElse(unshrunk));
     }
 
     private static Optional<Path> file(Replays replays, Explanation explanation) {
@@ -80,7 +83,8 @@ public final class KeptPlan {
                 .map(files -> files.plan("keep"));
     }
 
-    private static boolean states(Path plan, RunResult run) throws IOException {
+    /** Returns whether a file has a plan that states the failure of a run. */
+    static boolean states(Path plan, RunResult run) throws IOException {
         try {
             return Files.exists(plan) && PlanText.parse(Files.readString(plan)).failure()
                     .flatMap(stated -> run.failure().filter(thrown -> FailureIdentity.matches(stated, thrown)))

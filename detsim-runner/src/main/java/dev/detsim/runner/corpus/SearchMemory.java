@@ -43,7 +43,7 @@ public final class SearchMemory {
     /** Returns the result of an earlier search with the same inputs, given the plan's run in this build. */
     public Optional<PlanResult> recall(RunResult first) {
         var inputs = inputs(first);
-        var known = file().flatMap(SearchMemory::read).flatMap(text -> Stream.of(Kind.PASSES, Kind.NO_LONGER_APPLIES)
+        var known = file().flatMap(SearchMemory::read).flatMap(text -> Stream.of(Kind.values())
                 .filter(kind -> text.startsWith(head(inputs, kind))).findFirst()
                 .map(kind -> new PlanResult(kind,
                         text.substring(head(inputs, kind).length()) + " (from an earlier build of the same code)",

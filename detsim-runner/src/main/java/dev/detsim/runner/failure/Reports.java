@@ -2,6 +2,7 @@ package dev.detsim.runner.failure;
 
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.runner.corpus.KeptPlan;
+import dev.detsim.runner.corpus.SeedPlans;
 import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.FailureFiles;
@@ -50,6 +51,7 @@ record Reports(Explainer.Request request, FailedTest test, Grouping grouping) {
             return referring(explanation, earlier.get().report());
         }
         var writer = request.trial().reportWriter();
+        SeedPlans.save(request.trial(), request.finding(), explanation, plan());
         var kept = KeptPlan.offer(request.trial(), request.finding(), explanation, plan());
         var error = writer.error(kept);
         cause.ifPresent(own -> grouping.add(test.id(),
@@ -59,6 +61,7 @@ record Reports(Explainer.Request request, FailedTest test, Grouping grouping) {
     }
 
     private ReportedFailure referring(Explanation explanation, SharedReport shared) {
+        SeedPlans.save(request.trial(), request.finding(), explanation, plan());
         return new ReportedFailure(explanation, request.trial().reportWriter().referring(explanation, shared),
                 Optional.of(shared.cause()), Optional.of(shared), plan());
     }

@@ -109,6 +109,12 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
         return of(given.with(Knob.PLAN, plan.toString()));
     }
 
+    /** Returns a copy that replays a plan after one seed, without the options that apply only to the run of that seed. */
+    public Settings replayingInsteadOfSeed(Path plan) {
+        return of(given.without(Knob.SEED).without(Knob.PLAN_TO).without(Knob.DISKS_TO).without(Knob.STOP_AT))
+                .replaying(plan);
+    }
+
     /** Returns a copy that runs seeds instead of a plan. */
     public Settings withoutPlan() {
         return of(given.without(Knob.PLAN));

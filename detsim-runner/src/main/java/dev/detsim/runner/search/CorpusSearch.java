@@ -2,7 +2,6 @@ package dev.detsim.runner.search;
 
 import dev.detsim.core.plan.PlanResult;
 import dev.detsim.runner.corpus.Corpus;
-import dev.detsim.runner.corpus.SearchMemory;
 import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.coverage.Coverage;
 import dev.detsim.runner.executor.Runs;
@@ -48,13 +47,8 @@ public record CorpusSearch(Corpus corpus, Planner planner) implements Search {
     }
 
     private PlanResult.Kind search(Runs runs, Path file) {
-        var plan = new SavedPlanRuns(runs, file, planner);
-        var memory = new SearchMemory(runs.trial(), file, plan.saved());
-        var result = plan.search(memory::recall);
-        if (!plan.isConditional()) {
-            memory.remember(result);
-        }
-        if (!runs.wasStopped() || result.kind() != PlanResult.Kind.NO_LONGER_APPLIES) {
+        var result = new SavedPlanRuns(runs, file, planner).searchOrRecall();
+        if (!runs.wasStopped() || result.kind() != PlanResult.Kind.INCONCLUSIVE) {
             var today = LocalDate.ofInstant(planner.now(), ZoneOffset.UTC);
             corpus.note(file, result.kind() == PlanResult.Kind.PASSES, today)
                     .filter(since -> since.plusDays(MANY_DAYS).isBefore(today))

@@ -8,6 +8,7 @@ import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.SavedPlan;
+import dev.detsim.runner.corpus.SearchMemory;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.finding.Occurrence;
@@ -44,8 +45,18 @@ final class SavedPlanRuns {
     }
 
     /** Returns whether the result depends on the baseline, the selection of tests or the time, and not only on the code. */
-    boolean isConditional() {
+    private boolean isConditional() {
         return hasExcused || exceedsTheTest() || runs.wasStopped();
+    }
+
+    /** Runs the search, unless an earlier build of the same code has found nothing. Prints the result. */
+    PlanResult searchOrRecall() {
+        var memory = new SearchMemory(runs.trial(), file, saved);
+        var result = search(memory::recall);
+        if (!isConditional()) {
+            memory.remember(result);
+        }
+        return result;
     }
 
     /** Runs the search, and prints its result. See {@link PlanSearch#run} for the shortcut. */
@@ -55,10 +66,10 @@ final class SavedPlanRuns {
             runs.trial().print(
                     "detsim: the plan %s has only failures that are in the baseline, or of tests that are not selected or not simulated"
                             .formatted(file));
-            return new PlanResult(PlanResult.Kind.NO_LONGER_APPLIES, "", result.plan(), result.run());
+            return new PlanResult(PlanResult.Kind.INCONCLUSIVE, "", result.plan(), result.run());
         }
-        if (hasCutOff && result.kind() == PlanResult.Kind.PASSES) {
-            result = new PlanResult(PlanResult.Kind.NO_LONGER_APPLIES, ": a variant was cut off", result.plan(),
+        if (hasCutOff && result.kind() != PlanResult.Kind.FAILS && result.kind() != PlanResult.Kind.INCONCLUSIVE) {
+            result = new PlanResult(PlanResult.Kind.INCONCLUSIVE, ": a variant was cut off", result.plan(),
                     result.run());
         }
         runs.trial().print(result.line(file));

@@ -19,6 +19,7 @@ import dev.detsim.runner.report.FailureGroup;
 import dev.detsim.runner.report.NoticeText;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.report.VisibleProperties;
+import dev.detsim.runner.search.LostFailureSearch;
 import dev.detsim.runner.search.Search;
 import dev.detsim.runner.search.SeedSearch;
 import dev.detsim.runner.sweep.Deadline;
@@ -85,6 +86,7 @@ final class SubjectRun {
             record.add(skipped.isPresent() ? new Coverage(search.check(), StopReason.NOT_RUN, 0, skipped)
                     : run(search, deadlines.of(search, searches.subList(index + 1, searches.size()))));
         }
+        swept().flatMap(sweep -> LostFailureSearch.after(sweep, record, setup.planner())).ifPresent(this::runExtra);
         report();
         searches.forEach(search -> search.conclude(record));
         if (trial.settings().mode() instanceof Mode.SingleSeed && record.failures() == 0
@@ -95,9 +97,13 @@ final class SubjectRun {
 
     /** Runs a search that was postponed, whatever the others have shown. */
     void runLate(Search search) {
+        runExtra(search);
+        report();
+    }
+
+    private void runExtra(Search search) {
         record.request(search.check());
         record.add(run(search, () -> Deadline.NONE));
-        report();
     }
 
     private void report() {

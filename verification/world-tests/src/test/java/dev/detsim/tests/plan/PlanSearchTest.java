@@ -2,7 +2,9 @@ package dev.detsim.tests.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.Faults;
 import dev.detsim.Leftover;
+import dev.detsim.Node;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
@@ -22,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -108,11 +111,37 @@ class PlanSearchTest {
         assertThat(search("failure java.lang.Error", _ -> endless).detail()).isEqualTo(" all 20 variants");
     }
 
+    /** The fix shortens the run, which then ends before the fault of the plan. */
     @Test
-    void aPlanWhoseMethodIsGoneNoLongerApplies() {
+    void aPlanWhoseFaultAFixAvoidsIsWorthKeeping() {
+        RunPlan crash = PlanText.parse("seed 1\nfaults listed\nfault kill store at 5s for 1s\n");
+        String plan = PlanText.of(crash, Worlds.run(RunOptions.of(crash), storeThatWorksFor(10_000)));
+
+        assertThat(search(plan, options -> Worlds.run(options, storeThatWorksFor(10))).line("p"))
+                .startsWith("detsim: the plan p passes all 100 variants, but the run ended without [fault kill store")
+                .contains("does not verify a fix. Keep it");
+        assertThat(search(plan, options -> Worlds.run(options, storeThatWorksFor(10_000))).kind())
+                .isEqualTo(PlanResult.Kind.FAILS);
+    }
+
+    private static SimBody storeThatWorksFor(long millis) {
+        return sim -> {
+            var starts = new AtomicInteger();
+            Node store = sim.node("store").main(() -> {
+                starts.incrementAndGet();
+                Thread.sleep(Long.MAX_VALUE);
+            }).start();
+            sim.faults(Faults.swarm(), List.of(store));
+            Thread.sleep(millis);
+            assertThat(starts).hasValueLessThan(2);
+        };
+    }
+
+    @Test
+    void aPlanWhoseMethodIsGoneIsInconclusive() {
         assertThat(search(SeatDesks.FixedAndRenamed.class).line("p"))
                 .startsWith(
-                        "detsim: warning: the plan p no longer applies: the run no longer reaches the method of [delay");
+                        "detsim: warning: the plan p is inconclusive: the run no longer reaches the method of [delay");
     }
 
     @Test
@@ -144,7 +173,7 @@ class PlanSearchTest {
 
         assertThat(search("failure java.lang.Error\ndelays listed\n" + delays,
                 options -> Worlds.run(options, body(SeatDesks.FixedAndRenamed.class))).line("p"))
-                .contains("no longer applies: the run no longer reaches the method");
+                .contains("is inconclusive: the run no longer reaches the method");
     }
 
     @Test
@@ -180,7 +209,7 @@ class PlanSearchTest {
                 new TreeMap<>(Map.of("drawn.kill", 1L)), List.of(), run.tests());
 
         assertThat(search("# java.lang.Error\n# hash 0123456789abcdef\nseed 0", _ -> struck).line("p"))
-                .contains("no longer applies: an earlier release chose its faults", "none of 400 variants");
+                .contains("is inconclusive: an earlier release chose its faults", "none of 400 variants");
     }
 
     @Test

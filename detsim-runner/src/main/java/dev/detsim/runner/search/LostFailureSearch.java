@@ -1,0 +1,51 @@
+package dev.detsim.runner.search;
+
+import dev.detsim.core.plan.PlanResult;
+import dev.detsim.runner.corpus.SeedPlans;
+import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.plan.Planner;
+import dev.detsim.runner.verdict.TestRecord;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Runs the saved plans of a seed that has failed in an earlier build, if its replay passes. Any edit can change the run of a seed, so that
+ * pass alone does not show that the bug is gone.
+ */
+public record LostFailureSearch(long seed, List<Path> plans, Planner planner) implements Search {
+    /** Returns the search that must follow a sweep; empty unless the sweep is such a replay. */
+    public static Optional<Search> after(SeedSearch.Swept sweep, TestRecord record, Planner planner) {
+        if (!(sweep.trial().settings().mode() instanceof Mode.SingleSeed(long seed)) || record.failures() > 0
+                || !record.known(Check.SEEDS).isEmpty() || sweep.result().testedNothing()
+                || sweep.result().cancelled()) {
+            return Optional.empty();
+        }
+        var plans = SeedPlans.of(sweep.trial(), seed, Stream.concat(Stream.of(TestRecord.WHOLE), record.evidence().keySet().stream()).distinct());
+        return plans.isEmpty() ? Optional.empty() : Optional.of(new LostFailureSearch(seed, plans, planner));
+    }
+
+    @Override
+    public Check check() {
+        return Check.CORPUS;
+    }
+
+    @Override
+    public Coverage run(Runs runs) {
+        var replay = runs.trial();
+        replay.say("seed " + seed + " failed earlier and passes now, so its run has changed with the code, its"
+                + " configuration or an option. Running the plan of that failure");
+        for (Path file : plans) {
+            try (var own = runs.of(planner.trial(replay.settings().replayingInsteadOfSeed(file), replay.around()))) {
+                if (new SavedPlanRuns(own, file, planner).searchOrRecall().kind() == PlanResult.Kind.FAILS) {
+                    break;
+                }
+            }
+        }
+        return runs.coverage();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.detsim.tests.verdict;
+
+import static dev.detsim.tests.verdict.Verdict.FAILED;
+import static dev.detsim.tests.verdict.Verdict.PASSED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.detsim.junit.Simulation;
+import dev.detsim.tests.jvm.ProcessResult;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The replay of a failing seed does not pass in silence after an edit that has only changed its run. */
+@Tag("slow")
+class LostFailureTest {
+    private static final String CHANGED = "failed earlier and passes now, so its run has changed";
+
+    @TempDir
+    Path home;
+
+    static class Seats {
+        /** The edit stands for a debugging aid that reads shared state. */
+        @Simulation(seeds = 200)
+        void editKeepsTheBug() throws InterruptedException {
+            var free = new AtomicInteger(1);
+            for (int i = 0; Triggers.isEdited() && i < 1_000; i++) {
+                assertThat(free.get()).isOne();
+            }
+            sellTwice(free, () -> book(free));
+        }
+
+        @Simulation(seeds = 200)
+        void editFixesTheBug() throws InterruptedException {
+            var free = new AtomicInteger(1);
+            sellTwice(free, Triggers.isEdited() ? () -> free.compareAndSet(1, 0) : () -> book(free));
+        }
+
+        private static void book(AtomicInteger free) {
+            if (free.get() > 0) {
+                free.decrementAndGet();
+            }
+        }
+
+        private static void sellTwice(AtomicInteger free, Runnable book) throws InterruptedException {
+            var other = Thread.ofPlatform().start(book);
+            book.run();
+            other.join();
+            assertThat(free).hasValue(0);
+        }
+    }
+
+    /** Runs a sweep, and returns the replay of its failing seed. */
+    private Build replayOfFailure(String test, String... options) throws Exception {
+        var build = Build.of(home, Seats.class, test).with(options);
+        String console = build.run().expect(test, FAILED).console();
+        return build.with("seed=" + ProcessResult.found("seed (\\d+) failed", console));
+    }
+
+    @Test
+    void thePlanBringsTheFailureBack() throws Exception {
+        var replay = replayOfFailure("editKeepsTheBug", "corpus=" + home.resolve("corpus"));
+        assertThat(replay.run().expect("editKeepsTheBug", FAILED).console()).doesNotContain(CHANGED);
+
+        var edited = replay.with("disksTo=" + home.resolve("disks")).runEdited().expect("editKeepsTheBug", FAILED);
+        assertThat(edited.console()).containsSubsequence(" passed", CHANGED, "-seed.plan fails", "reproduce: ");
+    }
+
+    @Test
+    void aFixPassesThePlanToo() throws Exception {
+        var edited = replayOfFailure("editFixesTheBug").runEdited().expect("editFixesTheBug", PASSED);
+        assertThat(edited.console()).containsSubsequence(CHANGED, "-seed.plan ");
+    }
+
+    @Test
+    void aSeedThatNeverFailedRunsNoPlan() throws Exception {
+        var replay = Build.of(home, Seats.class, "editFixesTheBug").with("seed=1000000").runEdited();
+        assertThat(replay.expect("editFixesTheBug", PASSED).console()).doesNotContain(CHANGED, "the plan");
+    }
+}
