@@ -15,6 +15,7 @@
     <module>../integrations/detsim-kafka</module>
     <module>world-tests</module>
     <module>runner-tests</module>
+    <module>viewer-tests</module>
     <module>repository-tests</module>
     <module>ci</module>
     <module>../integrations/detsim-gradle-plugin</module>

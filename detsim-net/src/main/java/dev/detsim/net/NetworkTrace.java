@@ -3,6 +3,7 @@ package dev.detsim.net;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
+import dev.detsim.core.trace.Transfer;
 import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Link;
 import dev.detsim.net.model.Tap;
@@ -19,6 +20,7 @@ final class NetworkTrace implements Tap {
     private @Nullable LongConsumer segments;
     private @Nullable LongConsumer bytes;
     private @Nullable EffectProtocols effects;
+    private long datagrams;
 
     NetworkTrace(DriverContext context) {
         this.context = context;
@@ -94,6 +96,23 @@ final class NetworkTrace implements Tap {
     @Override
     public boolean wantsMessages() {
         return context.isRecording();
+    }
+
+    @Override
+    public void transfers(long stream, long from, long to, boolean isArrival) {
+        if (context.isRecording()) {
+            context.transfers(new Transfer(stream, from, to, isArrival));
+        }
+    }
+
+    @Override
+    public void transferEnds() {
+        context.transfers(null);
+    }
+
+    @Override
+    public long newDatagram() {
+        return -++datagrams;
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
+import dev.detsim.core.trace.Transfer;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -218,4 +219,9 @@ public interface DriverContext {
      * @param detail  what else there is to say; only asked for when the run is being recorded
      */
     void packet(int from, int to, long arrival, Supplier<Payload> detail);
+
+    /** Sets the bytes that the following network events send or receive; null for none. Only recorded runs need to call this. */
+    default void transfers(@Nullable Transfer bytes) {
+        // Only the trace viewer needs it.
+    }
 }

@@ -15,9 +15,11 @@ import java.util.Optional;
  * @param payload what happened
  * @param reach  what else it concerns
  * @param times  the number of equal events that this one stands for
+ * @param index  its identity in a recorded run: the number of earlier events in the run's event file. That file lacks the kinds
+ *               {@link Kind#ACCESS} and {@link Kind#LINK}, whose index is therefore that of the next event
  */
 public record TraceEvent(long step, long nanos, String node, String thread, Kind kind, Payload payload, Reach reach,
-        int times) {
+        int times, long index) {
     private static final int MOST_SHAPE_LETTERS = 400;
 
     /**
@@ -26,17 +28,23 @@ public record TraceEvent(long step, long nanos, String node, String thread, Kind
      * @param peer name of the other node, such as the one that a packet goes to; empty if there is none
      * @param end  virtual time at which it is over, such as that at which the packet arrives, in nanoseconds; {@link #NEVER} if it is
      *             lost, 0 if it takes no time
+     * @param transfer the bytes that it sends or receives
      */
-    public record Reach(String peer, long end) {
+    public record Reach(String peer, long end, Optional<Transfer> transfer) {
         /** The end of what does not arrive. */
         public static final long NEVER = -1;
         /** That of an event at one node and one time. */
         public static final Reach NONE = new Reach("", 0);
+
+        /** Creates the reach of an event that transfers no bytes. */
+        public Reach(String peer, long end) {
+            this(peer, end, Optional.empty());
+        }
     }
 
     /** Creates an event that happened once. */
     public TraceEvent(long step, long nanos, String node, String thread, Kind kind, Payload payload, Reach reach) {
-        this(step, nanos, node, thread, kind, payload, reach, 1);
+        this(step, nanos, node, thread, kind, payload, reach, 1, 0);
     }
 
     /** An event at one node and one time. */
@@ -51,7 +59,7 @@ public record TraceEvent(long step, long nanos, String node, String thread, Kind
 
     /** Returns a copy that stands for {@code count} equal events, of which it is the last. */
     public TraceEvent repeated(int count) {
-        return new TraceEvent(step, nanos, node, thread, kind, payload, reach, count);
+        return new TraceEvent(step, nanos, node, thread, kind, payload, reach, count, index);
     }
 
     /** Returns whether the event is an injected fault, delay, preemption or spurious wakeup, or the beginning of one. */

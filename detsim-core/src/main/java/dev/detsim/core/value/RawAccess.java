@@ -60,7 +60,7 @@ public record RawAccess(long position, long serial, Write.At at, Site site, Oper
                         operands.target instanceof DetsimHolder ? at.node() + ":" + variable : variable, source, action,
                         site.frame, name,
                         objects(texts), isOpaque(handles), call),
-                TraceEvent.Reach.NONE);
+                TraceEvent.Reach.NONE, 1, at.eventIndex());
     }
 
     /** Shows the values to the texts before any access is put into words, so that a secret is masked in earlier accesses too. */

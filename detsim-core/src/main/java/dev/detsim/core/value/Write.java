@@ -21,8 +21,9 @@ public record Write(@Nullable Object object, String field, @Nullable Object valu
      * @param thread the thread
      * @param step   the step
      * @param nanos  virtual time
+     * @param eventIndex the index of the next event of the run
      */
-    public record At(String node, String thread, long step, long nanos) {
+    public record At(String node, String thread, long step, long nanos, long eventIndex) {
     }
 
     /** In words. */

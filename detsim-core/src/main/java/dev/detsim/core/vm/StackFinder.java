@@ -150,7 +150,7 @@ public final class StackFinder {
 
     /** The line of the user's own code in which this was thrown; empty if there is none. To be called in real mode. */
     public static Optional<StackTraceElement> origin(Throwable thrown, @Nullable ClassLoader loader) {
-        List<StackTraceElement> stack = Stream.of(thrown.getStackTrace()).filter(StackFinder::isUsers).toList();
+        List<StackTraceElement> stack = ProgramFrames.withCauses(thrown).filter(StackFinder::isUsers).toList();
         int line = new OwnCode().in(stack, loader);
         return line < 0 ? Optional.empty() : Optional.of(stack.get(line));
     }

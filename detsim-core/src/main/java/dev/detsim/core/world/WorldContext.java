@@ -24,6 +24,7 @@ import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent.Reach;
+import dev.detsim.core.trace.Transfer;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.StackFinder;
 import dev.detsim.core.vm.Stepper;
@@ -356,6 +357,11 @@ final class WorldContext implements DriverContext {
             events.add(Kind.PACKET, nodes.hosts().get(from).name(), threads.running(), detail,
                     new Reach(peer, arrival));
         }
+    }
+
+    @Override
+    public void transfers(@Nullable Transfer bytes) {
+        events.transfers(bytes);
     }
 
     @Override

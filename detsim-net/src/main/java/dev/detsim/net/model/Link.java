@@ -91,8 +91,15 @@ public final class Link {
                 travel = Math.max(travel, line.lastArrival - now);
                 line.lastArrival = now + travel;
             }
+            long datagram = tap.newDatagram();
+            tap.transfers(datagram, 0, 1, false);
             note(now, length, travel, "");
-            queue.at(now + travel, at -> arrive(at, arrival));
+            tap.transferEnds();
+            queue.at(now + travel, due -> arrive(due, at -> {
+                tap.transfers(datagram, 0, 1, true);
+                arrival.accept(at);
+                tap.transferEnds();
+            }));
         }
         if (verdict.copies() == 0) {
             note(now, length, lost(), "");

@@ -45,6 +45,21 @@ public interface Tap {
     /** Returns whether the bytes of new connections should be decoded into messages. */
     boolean wantsMessages();
 
+    /** Says which positions of a stream the events until {@link #transferEnds} send or receive. The stream of a datagram has one position. */
+    default void transfers(long stream, long from, long to, boolean isArrival) {
+        // only reports want to know
+    }
+
+    /** Ends what {@link #transfers} has begun. */
+    default void transferEnds() {
+        // only reports want to know
+    }
+
+    /** Returns the stream for a new datagram. It differs from the ID of any connection. */
+    default long newDatagram() {
+        return -1;
+    }
+
     /** {@code station} sends a protocol message to {@code peer}, or receives one from it. */
     void message(int station, int peer, boolean isSent, String summary);
 

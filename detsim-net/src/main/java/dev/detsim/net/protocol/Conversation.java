@@ -19,6 +19,10 @@ public final class Conversation {
     /** Whether writes are shown as plain text, which ends once a decoder reports a message. */
     private boolean showsText;
 
+    /** A message, with the position in its direction at which it counts as delivered. */
+    public record Located(long position, String summary) {
+    }
+
     /** Loaded by the first recorded connection, because a service loader opens every jar on the class path. */
     private static final class Installed {
         static final List<Protocol> PROTOCOLS = Stream.<Protocol>concat(Stream.of(HttpDecoder::new),
@@ -108,6 +112,12 @@ public final class Conversation {
         /** Returns the summaries of the undelivered messages from position {@code begin} to before {@code end}. */
         public List<String> between(long begin, long end) {
             return pending.subMap(begin, end).values().stream().flatMap(List::stream).toList();
+        }
+
+        /** Returns the same messages with their positions. */
+        public List<Located> located(long begin, long end) {
+            return pending.subMap(begin, end).entrySet().stream()
+                    .flatMap(at -> at.getValue().stream().map(summary -> new Located(at.getKey(), summary))).toList();
         }
 
         /** Returns the same summaries, followed by the first bytes of the bodies that begin there. */

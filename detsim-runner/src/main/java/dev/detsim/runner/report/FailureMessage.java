@@ -68,10 +68,15 @@ final class FailureMessage {
     List<String> brief(OwnFrames own) {
         var lines = lines();
         var rest = lines.stream().skip(sentence(lines)).map(line -> shortened(line)).toList();
-        var frames = run.failure().stream().flatMap(thrown -> Frames.brief(thrown, MOST_FRAMES, own).stream());
         return Stream.concat(
                 (listsThreads() ? Plain.first(rest, MOST_SUMMARY_LINES) : withRemedy(rest)).stream(),
-                listsThreads() ? Stream.empty() : frames).map(line -> "  " + line).toList();
+                frames(own).stream()).map(line -> "  " + line).toList();
+    }
+
+    /** Returns the lines with the innermost frames of the program; empty if the message lists the threads itself. */
+    List<String> frames(OwnFrames own) {
+        return run.failure().filter(_ -> !listsThreads()).map(thrown -> Frames.brief(thrown, MOST_FRAMES, own))
+                .orElse(List.of());
     }
 
     /** A line without sentences, such as a value, keeps its end. */

@@ -51,7 +51,7 @@ final class Frames {
     }
 
     /** Returns the innermost frame of the project's own classes, in an exception or else in its causes. */
-    static Optional<StackTraceElement> ownFrame(Throwable failure, OwnFrames own) {
+    private static Optional<StackTraceElement> ownFrame(Throwable failure, OwnFrames own) {
         return own.innermost(CauseChain.first(failure, MOST_CAUSES).flatMap(ProgramFrames::of));
     }
 
@@ -65,6 +65,11 @@ final class Frames {
     /** The innermost frame of the user's code, of the exception or else of its causes; empty if none has any. */
     static Optional<StackTraceElement> origin(Throwable failure) {
         return ofProgram(failure).findFirst();
+    }
+
+    /** Does the same, but prefers a frame of the project's own classes to those of libraries. */
+    static Optional<StackTraceElement> origin(Throwable failure, OwnFrames own) {
+        return ownFrame(failure, own).or(() -> origin(failure));
     }
 
     /** All frames of the user's code, of the exception and then of its causes. */

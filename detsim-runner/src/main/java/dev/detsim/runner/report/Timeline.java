@@ -65,15 +65,9 @@ final class Timeline {
                 time.apply(row.event()), place.apply(row.event())), briefLines(row))).collect(Collectors.joining("\n"));
     }
 
-    /** Returns the rows of a causal chain for the trace viewer, which turns their step numbers into links. */
-    static String linkable(List<Row> rows) {
-        var events = rows.stream().map(Row::event).toList();
-        var step = column(events, event -> "step " + Figures.count(event.step()), "");
-        var place = column(events, Timeline::place, "-");
-        return rows.stream()
-                .map(row -> row("%s %s  %s  ".formatted(row.followsGap() ? GAP : " ", step.apply(row.event()),
-                        place.apply(row.event())), briefLines(row)))
-                .collect(Collectors.joining("\n"));
+    /** Returns what happens in a row of a causal chain, without its time and thread. */
+    static String text(Row row) {
+        return String.join("\n", briefLines(row));
     }
 
     /** Returns the number of lines that a row takes on a console. */

@@ -1,63 +1,86 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.RunResult;
 import dev.detsim.core.trace.Ending;
 import dev.detsim.core.trace.Folds;
+import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.runner.cause.CausalChain.Row;
-import dev.detsim.runner.cause.Requests;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.viewer.TraceViewer;
+import dev.detsim.runner.viewer.TraceViewer.Line;
+import dev.detsim.runner.viewer.TraceViewer.Section;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
-/** Completes the trace viewer pages of a failure, so that they tell its story and open at the minimal trigger. */
-final class ViewerPage {
+/**
+ * Completes the trace viewer pages of a failure, so that they stand alone, tell its story and open at the minimal trigger.
+ *
+ * @param command the command that reproduces the failure
+ * @param advice  the lines that say what the user must add to it
+ */
+record ViewerPage(Explanation explanation, Story story, String command, String advice) {
     private static final int FRAMES = 8;
-
-    private ViewerPage() {
-    }
 
     /**
      * Returns what the report says about the page; empty if the run recorded no events. If no detailed run has written a page, the recorded
      * events are written to {@code fallback}.
      */
-    static Optional<String> write(Explanation explanation, Story story, Path fallback, Settings options)
-            throws IOException {
+    Optional<String> write(Path fallback, Settings options) throws IOException {
         var complete = explanation.details().flatMap(DetailedRun::page);
         var events = story.events();
         if (complete.isEmpty() && events.isEmpty()) {
             return Optional.empty();
         }
-        if (complete.isEmpty()) {
-            var run = explanation.toldRun();
-            new Recording(events, events.size(), Folds.NONE).writeTo(fallback.toString(),
-                    explanation.subject().qualified(),
-                    run.seed(), run.failure().map(thrown -> new Ending.Failed(run.steps(), thrown.toString())));
-        }
-        TraceViewer.addStory(complete.orElse(fallback),
-                story.symptoms(SymptomSection.MOST_SHOWN).map(text -> text + "\n\n").orElse("")
-                        + story.trails(0).stream().map(ViewerPage::requests).collect(Collectors.joining())
-                        + story.decisiveMoments(FRAMES).map(text -> text + "\n\n").orElse("")
-                        + Timeline.linkable(story.chain(Story.LINES_IN_FILES)));
-        if (explanation.tellsMinimalRun()) {
-            List<TraceEvent> trigger = events.stream().filter(TraceEvent::isDisturbance).toList();
-            TraceViewer.markTrigger(complete.orElse(fallback), trigger);
-            var requested = options.files().events().map(Path::toString)
-                    .filter(file -> file.toLowerCase(Locale.ROOT).endsWith(".html"));
-            if (requested.isPresent()) {
-                TraceViewer.markTrigger(Path.of(requested.get()), trigger);
-            }
+        ToLongFunction<TraceEvent> index = complete.isPresent() ? TraceEvent::index : writeEvents(fallback, events);
+        var trigger = events.stream().filter(event -> explanation.tellsMinimalRun() && event.isDisturbance()).toList();
+        TraceViewer.addFailure(complete.orElse(fallback), failure(explanation.toldRun()), List.of());
+        TraceViewer.addStory(complete.orElse(fallback), sections(), trigger, index);
+        var requested =
+                options.files().events().filter(file -> file.toString().toLowerCase(Locale.ROOT).endsWith(".html"));
+        if (requested.isPresent() && TraceViewer.isComplete(requested.get())) {
+            TraceViewer.addFailure(requested.get(), failure(explanation.shown()), trigger);
         }
         return Optional.of(complete.map(Path::toString)
                 .orElse(fallback + " (some events only; -Ddetsim.events=FILE.html records all)"));
     }
 
-    private static String requests(Requests.Trail trail) {
-        return trail.heading() + "\n" + Timeline.linkable(Row.unmarked(trail.events())) + "\n\n";
+    /** Writes a page with only these events, and returns the function that finds them in it. */
+    private ToLongFunction<TraceEvent> writeEvents(Path page, List<TraceEvent> events) {
+        var run = explanation.toldRun();
+        new Recording(events, events.size(), Folds.NONE).writeTo(page.toString(), explanation.subject().qualified(),
+                run.seed(), run.failure().map(thrown -> new Ending.Failed(run.steps(), thrown.toString())));
+        var indexes = new IdentityHashMap<TraceEvent, Integer>();
+        events.forEach(event -> indexes.put(event, indexes.size()));
+        return event -> Objects.requireNonNullElseGet(indexes.get(event), () -> events.indexOf(event));
+    }
+
+    private TraceViewer.Failure failure(RunResult run) {
+        var message = new FailureMessage(run);
+        var own = OwnFrames.of(explanation.subject());
+        var frame = run.failure().filter(_ -> !message.listsThreads()).flatMap(thrown -> Frames.origin(thrown, own));
+        return new TraceViewer.Failure(explanation.subject().qualified(), Long.toString(run.seed()), message.headline(),
+                frame.map(line -> Location.original(line).toString()), message.frames(own), command, advice);
+    }
+
+    private List<Section> sections() {
+        var chain = story.chain(Story.LINES_IN_FILES);
+        return Stream.of(story.symptoms(SymptomSection.MOST_SHOWN).map(text -> section(text, List.of())).stream(),
+                story.trails(0).stream().map(trail -> section(trail.heading(), Row.unmarked(trail.events()))),
+                story.decisiveMoments(FRAMES).map(text -> section(text, List.of())).stream(),
+                Stream.of(section("Causal chain:", chain)).filter(_ -> !chain.isEmpty())).flatMap(all -> all).toList();
+    }
+
+    private static Section section(String text, List<Row> rows) {
+        return new Section(text,
+                rows.stream().map(row -> new Line(row.event(), Timeline.text(row), row.followsGap())).toList());
     }
 }

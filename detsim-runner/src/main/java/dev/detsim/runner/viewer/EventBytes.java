@@ -8,7 +8,9 @@ import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.TraceEvent;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -22,6 +24,7 @@ import java.util.Optional;
  * its detail: a text
  * 0, or 1 if it only announces a lost packet, or 2 and two texts for its row: the words, and the source location that follows them
  * 0, or 1 if it never ends, or 2 and whole seconds and nanoseconds until it does; after 1 and 2 its peer: a name
+ * the number of events that have sent what it receives, and for each of them how many events earlier it is
  * </pre>
  *
  * Names and texts are numbered from 0 on, each for themselves. A number that is new is followed by its length and its bytes in UTF-8.
@@ -31,9 +34,11 @@ final class EventBytes {
     private static final int SECOND = 1_000_000_000;
     /** More texts are not remembered, so that a long run does not fill the memory. */
     private static final int MOST_TEXTS = 1 << 16;
+    private static final String WORKING_DIRECTORY = Path.of("").toAbsolutePath() + "/";
     private final OutputStream out;
     private final Dictionary names = new Dictionary(Integer.MAX_VALUE);
     private final Dictionary texts = new Dictionary(MOST_TEXTS);
+    private final Arrivals arrivals = new Arrivals();
     private long step;
     private long nanos;
     private int count;
@@ -76,9 +81,14 @@ final class EventBytes {
         time(e.nanos() - nanos);
         names.write(e.place());
         names.write(kind(e));
-        texts.write(e.detail());
+        texts.write(text(e));
         row(e);
         reach(e);
+        List<Integer> senders = arrivals.sendersOf(count, e);
+        number(senders.size());
+        for (int sender : senders) {
+            number(count - sender);
+        }
         step = e.step();
         nanos = e.nanos();
         count++;
@@ -89,13 +99,21 @@ final class EventBytes {
         return count;
     }
 
-    /** Returns the kind under which the viewer lists an event. A packet without data is an acknowledgment, a SYN, a FIN or a RST. */
+    /** Returns the kind under which the viewer lists an event. A packet without data is routine unless it is lost, or is a mailbox's, which has no port. */
     static String kind(TraceEvent e) {
         return switch (e.payload()) {
-            case Payload.Packet packet when packet.length() == 0 -> "ACKNOWLEDGEMENT";
+            case Payload.Packet packet when packet.length() == 0 && !packet.lost() && packet.target().port() != 0 -> "ACKNOWLEDGEMENT";
             case Payload.Message _ -> "MESSAGE";
             case Payload.Custom custom -> custom.type().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
             default -> e.kind().name();
+        };
+    }
+
+    /** Returns the text of an event. Nodes start in the JVM's working directory, so that prefix adds nothing to a path. */
+    static String text(TraceEvent e) {
+        return switch (e.payload()) {
+            case Payload.DiskCall _, Payload.DataLoss _, Payload.RecoveryRead _ -> e.detail().replace(WORKING_DIRECTORY, "");
+            default -> e.detail();
         };
     }
 

@@ -1,5 +1,5 @@
 // Some rows of the run: what happened, and beside it the lanes of the nodes with their threads, packets, faults and hold-ups.
-const ROW = 18, BAR = 15, MOST_BARS = 6
+const ROW = 18, BAR = 15, MOST_BARS = 6, HEAD_LETTER = 6.1
 const STATES = { DOWN: 'down', PAUSED: 'paused', CUT: 'cut off', FAULT: '' }
 
 /** An element of HTML or, with attributes, of SVG. */
@@ -28,33 +28,45 @@ function arrangeFaults(spans) {
   return ends.length
 }
 
-/** Where lanes and columns are in a window of that width. Lanes get the width that their threads need, as far as there is room. */
+/** Returns the positions of lanes and columns in a list of that width. Lanes get the width that their names need, as far as there is room. */
 function layout(run, nodes, bars, width) {
-  const shownBars = Math.min(bars, width < 700 ? 2 : MOST_BARS), left = shownBars * BAR + 4, letter = letterWidth(), room = width * (width < 700 ? .3 : .4) - left
-  const threads = nodes.reduce((sum, node) => sum + run.lines.get(node) - 1, 0), isNamed = threads <= 12 && nodes.every(node => isSteady(run, node))
-  const wanted = nodes.map(node => Math.max(34, node.length * letter + 8, Math.min(120, run.lines.get(node) * (isNamed ? 20 : 8))))
-  const scale = Math.min(1.6, room / wanted.reduce((sum, one) => sum + one, 0)), lanes = new Map()
+  const shownBars = Math.min(bars, width < 700 ? 2 : MOST_BARS), left = shownBars * BAR + 4, letter = letterWidth(), room = width * .3 - left
+  const threads = namedThreads(run, nodes, room / HEAD_LETTER), lanes = new Map()
+  const wanted = nodes.map(node => threads.length ? (threads.length + 1) * (longestThread(threads) + 1) * HEAD_LETTER
+    : Math.max(30, node.length * HEAD_LETTER + 4, Math.min(50, run.lines.get(node) * 8)))
+  const scale = Math.min(1, room / wanted.reduce((sum, one) => sum + one, 0))
   let x = left
   nodes.forEach((node, i) => {
     lanes.set(node, { left: x, width: wanted[i] * scale, lines: run.lines.get(node) })
     x += wanted[i] * scale
   })
   const columns = columnsOf(run, (width - x - 10) / letter)
-  return { lanes, bars: shownBars, left: x + 6, columns, isNamed: isNamed && scale > .7, letters: columns.at(-1) }
+  return { lanes, bars: shownBars, left: x + 6, columns, threads, letters: columns.at(-1) }
+}
+
+const longestThread = threads => Math.max(...threads.map(one => Math.max(one.thread.length, one.node.length)))
+
+/** Returns the threads of a single node, if the heading has room for about six letters of each name. */
+function namedThreads(run, nodes, letters) {
+  const threads = nodes.length === 1 && isSteady(run, nodes[0]) ? run.places.filter(one => one.thread && one.node === nodes[0]) : []
+  return (threads.length + 1) * 6 <= letters ? threads : []
 }
 
 /** Whether no two threads of the node have the same line, one after the other. */
 const isSteady = (run, node) => run.places.filter(place => place?.node === node && place.thread).length === run.lines.get(node) - 1
 
-/** How wide the columns for time, step, kind, place and words are, in letters. Where there is little room, the first ones give way. */
+/** Returns the widths of the columns for time, step, kind, place and words, in letters. Some give way if the words have too little room. */
 function columnsOf(run, letters) {
-  const last = run.size - 1, longest = run.places.reduce((most, place) => Math.max(most, place.name.length), 4)
-  const widths = [last < 0 ? 1 : seconds(run, last).length, last < 0 ? 1 : run.step[last].toLocaleString('en').length, 7, Math.min(longest, 22)]
-  const least = Math.min(60, letters * .6), words = () => Math.floor(letters - widths.reduce((sum, one) => sum + (one && one + 1), 1))
-  for (const i of [1, 0, 2]) if (words() < least) widths[i] = 0
+  const last = run.size - 1, longest = run.places.reduce((most, place) => Math.max(most, place.name.length), 6)
+  const widths = [last < 0 ? 4 : microseconds(run, last).length, Math.max(4, last < 0 ? 0 : run.step[last].toLocaleString('en').length),
+    run.longestKind, Math.min(longest, 16)]
+  const least = Math.min(40, letters * .5), words = () => Math.floor(letters - widths.reduce((sum, one) => sum + (one && one + 1), 1))
+  for (const i of [0, 2]) if (words() < least) widths[i] = 0
   if (words() < least) widths[3] = Math.min(widths[3], 12)
   return [...widths, Math.max(8, words())]
 }
+
+const microseconds = (run, at) => seconds(run, at).slice(0, -3)
 
 function letterWidth() {
   const letters = document.body.appendChild(html('span', 'ruler', 'm'.repeat(100)))
@@ -69,26 +81,31 @@ function lineX({ lanes }, place) {
   return lane && lane.left + (place.line + .5) * lane.width / lane.lines
 }
 
+/** Returns the heading of the list, which is always one line high. */
 function heads(run, place) {
-  const lanes = [...place.lanes], line = html('div', 'heads'), letter = letterWidth()
-  const isSteep = lanes.some(([name, lane]) => name.length * letter > lane.width)
-  const apart = Math.ceil(12 / Math.min(...lanes.map(([, lane]) => lane.width))) // of very many nodes, some are named
-  const names = lanes.filter((_, i) => i % apart === 0).map(([name, lane]) => head(name, isSteep, lane.left, lane.width))
-  const nodeHeight = isSteep ? Math.min(110, Math.max(...lanes.map(([name]) => name.length)) * 7.5 + 6) : ROW + 2
-  const threads = place.isNamed ? run.places.filter(one => one.thread && place.lanes.has(one.node)) : []
-  const threadHeight = Math.min(90, Math.max(0, ...threads.map(one => one.thread.length)) * 7.5 + 4)
-  names.forEach(name => name.style.bottom = threads.length ? threadHeight + 'px' : 0)
-  line.style.height = nodeHeight + (threads.length ? threadHeight : 0) + 'px'
-  line.append(...names, ...threads.map(one => head(one.thread, true, lineX(place, one) - 9, 18, 'thread')))
+  const lanes = [...place.lanes], line = html('div', 'heads'), columns = cells('row', ['time', 'step', 'kind', 'thread', 'event'], place)
+  const apart = Math.ceil(24 / Math.min(...lanes.map(([, lane]) => lane.width))) // of very many nodes, only some are named
+  for (const [name, { left, width, lines }] of lanes.filter((_, i) => i % apart === 0)) {
+    line.append(head(name, left, place.threads.length ? width / lines : width * apart),
+      ...place.threads.map(one => head(one.thread, left + one.line * width / lines, width / lines)))
+  }
+  line.prepend(columns)
   return line
 }
 
-function head(name, isSteep, left, width, className = '') {
-  const head = html('b', `${isSteep ? 'steep' : ''} ${className}`, visible(name))
-  head.title = name
-  head.style.left = (isSteep ? left + width / 2 - 9 : left) + 'px'
-  if (!isSteep) head.style.width = width + 'px'
+/** A name that is too long keeps its end, because that has the number of a node. */
+function head(name, left, width) {
+  const room = Math.floor(width / HEAD_LETTER), head = html('b', '', visible(name.length > room && room > 1 ? name[0] + '…' + name.slice(name.length + 2 - room) : name))
+  head.title = visible(name)
+  head.style.cssText = `left: ${left}px; width: ${width}px`
   return head
+}
+
+function cells(className, texts, { left, columns }) {
+  const row = html('div', className), names = ['time', 'step', 'kind', 'place', 'words']
+  row.style.marginLeft = left + 'px'
+  row.append(...texts.map((text, i) => html('span', names[i], text)).filter((_, i) => columns[i]))
+  return row
 }
 
 /** So many rows from that one on; of the first, {@code gone} pixels are above the window. */
@@ -137,13 +154,12 @@ function arrivalY(run, view, at, y) {
   return y(arrives) + (isShown ? ROW / 2 : 0)
 }
 
-function line(run, at, { left, letters, columns }) {
-  const kind = kindOf(run, at), row = html('div', `row ${kind} ${run.end[at] === LOST ? 'gone' : ''} ${run.trigger.includes(at) ? 'trigger' : ''}`)
-  row.style.marginLeft = left + 'px'
-  row.at = at
-  const texts = [seconds(run, at), run.step[at].toLocaleString('en'), kindName(kind), fittedPlace(placeOf(run, at), columns[3]), fitted(wordsOf(run, at), locationOf(run, at), letters)]
-  const names = ['time', 'step', 'kind', 'place', 'words']
-  row.append(...texts.map((text, i) => html('span', names[i], text)).filter((_, i) => columns[i]))
+function line(run, at, place) {
+  const kind = kindOf(run, at), { letters, columns } = place
+  const row = cells(`row ${kind} ${run.end[at] === LOST ? 'gone' : ''} ${run.trigger.includes(at) ? 'trigger' : ''}`,
+    [microseconds(run, at), run.step[at].toLocaleString('en'), kindName(kind), fittedPlace(placeOf(run, at), columns[3]),
+      fitted(wordsOf(run, at), locationOf(run, at), letters)], place)
+  row.dataset.event = at
   row.title = textOf(run, at).length > letters ? visible(textOf(run, at), /[\n\t]/) : ''
   return row
 }

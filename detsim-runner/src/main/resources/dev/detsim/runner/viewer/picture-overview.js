@@ -1,6 +1,6 @@
 // The overview: the whole run from left to right, or a part of it, in the order of its events. The more events a pixel has, the darker it
 // is; where there is room, packets and hold-ups are lines.
-const LABELS = 74, AXIS = 15, MOST_LINES = 400
+const LABELS = 74, AXIS = 13, LANES = 40, MOST_LINES = 400
 
 class Overview {
   constructor(canvas, run) {
@@ -35,12 +35,13 @@ class Overview {
     if (at < this.from || at >= this.to) this.move(at - (this.to - this.from) / 2)
   }
 
-  /** Makes room for the lanes of these nodes. */
+  /** Sets the nodes that get lanes. The height depends only on the run, so that a filter does not move the list. */
   arrange(nodes) {
+    const height = Math.min(LANES, 12 * this.run.nodes.length)
     this.nodes = nodes
-    this.lane = Math.max(2, Math.min(15, Math.floor(150 / Math.max(1, nodes.length))))
-    this.faults = Math.min(4, this.run.bars) * 5 + 1
-    this.canvas.style.height = this.faults + this.lane * nodes.length + AXIS + 2 + 'px'
+    this.lane = Math.min(15, height / Math.max(1, nodes.length))
+    this.faults = Math.min(4, this.run.bars) * 4 + 1
+    this.canvas.style.height = this.faults + height + AXIS + 1 + 'px'
   }
 
   draw({ view, first, last, chosen, isFound }) {
@@ -51,7 +52,7 @@ class Overview {
     this.density(view, y, lane)
     this.reaches(view, y, lane)
     this.axis(faults + lane * nodes.length)
-    this.marks(view, isFound, { first, last, chosen }, faults + lane * nodes.length)
+    this.marks(isFound, { first, last, chosen }, faults + lane * nodes.length)
   }
 
   /** Colours come from the style of the page; pixels may be smaller than its units. */
@@ -61,7 +62,7 @@ class Overview {
     canvas.height = canvas.clientHeight * scale
     this.pen = canvas.getContext('2d')
     this.pen.scale(scale, scale)
-    this.pen.font = `11px ${style.fontFamily}`
+    this.pen.font = `10px ${style.fontFamily}`
     this.pen.textBaseline = 'middle'
     this.colour = name => style.getPropertyValue('--' + name)
   }
@@ -78,13 +79,13 @@ class Overview {
     for (const [node, top] of y) {
       this.box('line', this.from, this.to, top + lane - 1, .5)
       this.pen.fillStyle = this.colour('ink')
-      if (lane > 9) this.pen.fillText(visible(node), 8, top + lane / 2, LABELS - 12)
+      if (lane >= 8) this.pen.fillText(visible(node), 8, top + lane / 2, LABELS - 12)
     }
   }
 
   span({ state, node, from, to, bar }, y, lane) {
-    if (state === 'FAULT' && bar < 4) this.box('held', from, to, bar * 5, 4)
-    else if (y.has(node)) this.box(state === 'CUT' ? 'bad' : 'down', from, to, y.get(node) + 1, lane - 2, state === 'PAUSED' ? .3 : .5)
+    if (state === 'FAULT' && bar < 4) this.box('held', from, to, bar * 4, 3)
+    else if (y.has(node)) this.box(state === 'CUT' ? 'bad' : 'down', from, to, y.get(node) + 1, Math.max(1, lane - 2), state === 'PAUSED' ? .3 : .5)
   }
 
   /** How many rows each pixel has, lane by lane. */
@@ -105,10 +106,11 @@ class Overview {
 
   reaches(view, y, lane) {
     const { run } = this, seen = view.reaching.filter(at => at < this.to && run.arrives[at] >= this.from)
-    for (const at of seen) {
-      const top = y.get(placeOf(run, at).node), peer = run.names.get(run.peer[at]), isHeld = kindOf(run, at) === 'HOLD_UP'
+    const isDelay = run.names.which(kind => kind === 'HOLD_UP')
+    for (const at of seen.length < MOST_LINES ? seen : seen.filter(at => isDelay[run.kind[at]])) {
+      const top = y.get(placeOf(run, at).node), peer = run.names.get(run.peer[at]), isHeld = isDelay[run.kind[at]]
       if (isHeld && top !== undefined) this.box('held', at, run.arrives[at], top + lane / 2 - 1.5, 3)
-      else if (seen.length < MOST_LINES && top !== undefined && y.has(peer)) this.message(at, top + lane / 2, y.get(peer) + lane / 2)
+      else if (top !== undefined && y.has(peer)) this.message(at, top + lane / 2, y.get(peer) + lane / 2)
     }
   }
 
@@ -144,8 +146,12 @@ class Overview {
   }
 
   /** What was found, what failed, the chosen event, and the rows that are in the window. */
-  marks(view, isFound, { first, last, chosen }, bottom) {
-    if (isFound) for (const at of view.rows) if (isFound(at) && at >= this.from && at < this.to) this.box('way', at, at, bottom, 4)
+  marks(isFound, { first, last, chosen }, bottom) {
+    for (let at = Math.ceil(this.from); isFound && at < this.to; at++) {
+      if (!isFound(at)) continue
+      this.box('way', at, at, bottom, 4)
+      at += Math.floor((this.to - this.from) / this.width) // one mark for each pixel is enough
+    }
     if (last - first < this.to - this.from - 2) this.box('way', first, Math.max(last, first + 3 * (this.to - this.from) / this.width), 0, bottom, .2)
     if (chosen !== undefined) this.box('way', chosen, chosen, 0, bottom)
     for (const at of this.run.trigger) this.flag(at, bottom)

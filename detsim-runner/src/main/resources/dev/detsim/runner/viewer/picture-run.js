@@ -1,7 +1,8 @@
 // The run: its events, as dev.detsim.runner.viewer.EventBytes has written them, a column for each property, and which of them are shown.
 // Events, texts and names are numbers everywhere: a million objects would fill the memory.
 const ACK = 'ACKNOWLEDGEMENT'
-const LOST = -1
+const LOST = -1, NONE = -1
+const UTF8 = new TextDecoder()
 const LOSS_NOTICE = 1, OWN_ROW = 2 // the forms of an event besides the plain one
 
 /** Texts by their numbers. They are decoded when somebody asks. */
@@ -15,7 +16,7 @@ class Texts {
   }
 
   get(number) {
-    return this.known[number] ??= new TextDecoder().decode(this.bytes.subarray(this.starts[number], this.ends[number]))
+    return this.known[number] ??= UTF8.decode(this.bytes.subarray(this.starts[number], this.ends[number]))
   }
 
   add(text, start = 0, end = 0) {
@@ -23,6 +24,12 @@ class Texts {
     this.ends.push(end)
     if (text !== undefined) this.known[this.count - 1] = text
     return this.count - 1
+  }
+
+  /** Returns the number of a text, and adds the text if it is new. */
+  intern(text) {
+    const number = this.starts.findIndex((_, number) => this.get(number) === text)
+    return number < 0 ? this.add(text) : number
   }
 
   /** For each text, whether it has the property. */
@@ -57,27 +64,50 @@ class Reader {
   }
 }
 
-function readRun(bytes) {
+/**
+ * Reads a run. An event's number in the run, which is called `at` everywhere, also counts the failure and the events that the report has added.
+ * `run.atOf` translates the indexes of the file, and `run.atOfAdded` those of the added events.
+ */
+function readRun(bytes, added) {
   const end = bytes.length - 4, length = new DataView(bytes.buffer, bytes.byteOffset).getUint32(end)
-  const run = JSON.parse(new TextDecoder().decode(bytes.subarray(end - length, end)))
-  const count = run.count + (run.failed ? 1 : 0)
+  const run = JSON.parse(UTF8.decode(bytes.subarray(end - length, end)))
+  const count = run.count + added.length + (run.failed ? 1 : 0), numbers = () => new Int32Array(count)
   Object.assign(run, {
-    size: 0, names: new Texts(bytes), texts: new Texts(bytes), step: new Int32Array(count), time: new Float64Array(count),
-    part: new Int32Array(count), place: new Int32Array(count), kind: new Int32Array(count), text: new Int32Array(count),
-    words: new Int32Array(count), location: new Int32Array(count), form: new Uint8Array(count), trigger: [],
-    end: new Float64Array(count), peer: new Int32Array(count), // end: 0 for what takes no time
+    size: 0, names: new Texts(bytes), texts: new Texts(bytes), step: numbers(), time: new Float64Array(count), part: numbers(),
+    place: numbers(), kind: numbers(), text: numbers(), words: numbers(), location: numbers(), form: new Uint8Array(count),
+    end: new Float64Array(count), // 0 for an event that takes no time
+    peer: numbers(), otherEnd: numbers().fill(NONE), atOf: new Int32Array(run.count + 1), atOfAdded: [], trigger: [],
   })
-  readEvents(run, new Reader(bytes))
+  readEvents(run, new Reader(bytes), added)
+  added.forEach((event, i) => nameAdded(run, run.atOfAdded[i], event))
   if (run.failed) nameFailure(run)
-  run.spans = run.spans.map(span => ({ ...span, from: shifted(run, span.from), to: shifted(run, span.to) }))
+  run.atOf[run.count] = run.size
+  run.spans = run.spans.map(span => ({ ...span, from: run.atOf[span.from], to: run.atOf[span.to] }))
   run.places = placesOf(run)
   run.arrives = run.place.map((_, at) => run.end[at] > 0 ? arrival(run, at) : at)
   return run
 }
 
-function readEvents(run, from) {
-  const failedIn = run.failed?.step ?? Infinity
+/** Returns the number for a new event. The failure follows the last event of its step. */
+function append(run, step, second, part) {
+  if (step > run.failed?.step) run.failure ??= run.size++
+  const at = run.size++
+  run.step[at] = step
+  run.time[at] = second * 1e9 + part
+  run.part[at] = part
+  return at
+}
+
+function readEvents(run, from, added) {
+  const waiting = [...added.entries()].sort(([, a], [, b]) => a.before - b.before)
+  const appendAdded = before => {
+    while (waiting[0]?.[1].before <= before) {
+      const [i, event] = waiting.shift()
+      run.atOfAdded[i] = append(run, event.step, event.second, event.nanos)
+    }
+  }
   for (let i = 0, step = 0, second = 0, part = 0; i < run.count; i++) {
+    appendAdded(i)
     step += from.number()
     second += from.number()
     part += from.number()
@@ -85,24 +115,40 @@ function readEvents(run, from) {
       part -= 1e9
       second++
     }
-    if (step > failedIn) run.failure ??= run.size++ // it follows the last event of its step
-    const at = run.size++
-    run.step[at] = step
-    run.time[at] = second * 1e9 + part
-    run.part[at] = part
-    run.place[at] = from.text(run.names)
-    run.kind[at] = from.text(run.names)
-    run.text[at] = from.text(run.texts)
-    run.form[at] = from.number()
-    if (run.form[at] === OWN_ROW) {
-      run.words[at] = from.text(run.texts)
-      run.location[at] = from.text(run.texts)
+    const at = run.atOf[i] = append(run, step, second, part)
+    readContent(run, from, at, second)
+    for (let senders = from.number(), n = 0; n < senders; n++) {
+      const sender = run.atOf[i - from.number()]
+      run.otherEnd[sender] = at
+      if (n === 0) run.otherEnd[at] = sender
     }
-    const reach = from.number()
-    if (reach === 2) run.end[at] = endOf(second + from.number(), part + from.number())
-    if (reach === 1) run.end[at] = LOST
-    if (reach > 0) run.peer[at] = from.text(run.names)
   }
+  appendAdded(Infinity)
+}
+
+function readContent(run, from, at, second) {
+  run.place[at] = from.text(run.names)
+  run.kind[at] = from.text(run.names)
+  run.text[at] = from.text(run.texts)
+  run.form[at] = from.number()
+  if (run.form[at] === OWN_ROW) {
+    run.words[at] = from.text(run.texts)
+    run.location[at] = from.text(run.texts)
+  }
+  const reach = from.number()
+  if (reach === 2) run.end[at] = endOf(second + from.number(), run.part[at] + from.number())
+  if (reach === 1) run.end[at] = LOST
+  if (reach > 0) run.peer[at] = from.text(run.names)
+}
+
+/** Call this after all events of the file are read, because their texts are numbered in the order of the file. */
+function nameAdded(run, at, { place, kind, text, location }) {
+  run.place[at] = run.names.intern(place)
+  run.kind[at] = run.names.intern(kind)
+  run.text[at] = run.texts.add(text)
+  run.form[at] = OWN_ROW
+  run.words[at] = run.texts.add(text.slice(0, text.length - location.length))
+  run.location[at] = run.texts.add(location)
 }
 
 /** Rounded as the time of an event is, so that the two can be compared. */
@@ -117,9 +163,6 @@ function nameFailure(run) {
   run.kind[at] = run.names.add('FAILURE')
   run.text[at] = run.texts.add(what)
 }
-
-/** The number that the event has since the failure is one of them. */
-const shifted = (run, at) => at + (at >= run.failure ? 1 : 0)
 
 /**
  * The nodes and threads, by the numbers of their names. Threads of a node that live at the same time have lines of their own; line 0 is
@@ -151,27 +194,22 @@ function firstWhere(run, has) {
   return low
 }
 
-/** The event at the other node at that time, or else the first that is not earlier. */
+/** Returns the event that receives a packet. For a delay, or a packet that no event receives, it is the first event after its end. */
 function arrival(run, sent) {
-  const end = run.end[sent], first = Math.max(sent + 1, firstWhere(run, at => run.time[at] >= end))
-  for (let at = first; at < run.size && run.time[at] === end; at++) {
-    if (run.place[at] === run.peer[sent]) return at
-  }
-  return first
+  return run.otherEnd[sent] !== NONE ? run.otherEnd[sent] : Math.max(sent + 1, firstWhere(run, at => run.time[at] >= run.end[sent]))
 }
 
-/** What remains when some kinds and nodes are hidden: the rows, and for each event how many rows are before it. */
-function rowsOf(run, hidden, isWanted) {
-  const kinds = run.names.which(kind => !hidden.has(kind)), always = run.names.which(kind => kind === 'FAULT' || kind === 'FAILURE')
+/** Returns the rows that remain when some kinds and nodes are hidden, and for each event the number of rows before it. */
+function rowsOf(run, hidden, revealed, isWanted) {
+  const kinds = run.names.which(kind => !hidden.has(kind))
   const places = Uint8Array.from(run.places, place => hidden.has('node ' + place.node) ? 0 : 1)
-  const rows = new Int32Array(run.size), before = new Int32Array(run.size + 1)
-  const trigger = new Set(run.trigger)
+  const rows = new Int32Array(run.size), before = new Int32Array(run.size + 1), isRevealed = new Uint8Array(run.size)
+  revealed.forEach(at => isRevealed[at] = 1)
   let count = 0
   for (let at = 0; at < run.size; at++) {
     before[at] = count
-    const kind = run.kind[at]
-    const isShown = kinds[kind] && (always[kind] || places[run.place[at]]) || trigger.has(at)
-    if (isShown && isWanted(at) && !(kinds[run.kind[at + 1]] && isSaidAgain(run, at))) rows[count++] = at
+    const isShown = kinds[run.kind[at]] && places[run.place[at]] && isWanted(at) && !(kinds[run.kind[at + 1]] && isSaidAgain(run, at))
+    if (isShown || isRevealed[at]) rows[count++] = at
   }
   before[run.size] = count
   return { rows: rows.subarray(0, count), before, reaching: rows.subarray(0, count).filter(at => run.end[at] !== 0) }

@@ -9,11 +9,12 @@ const KINDS = {
   MESSAGE: ['message', 'a node sent or received a message, such as an HTTP request'],
   WIRE: ['wire', 'a node sent or received a command, a statement or their result'],
   NETWORK: ['network', 'a connection was opened or failed, bytes arrived, or a packet was lost'],
-  PACKET: ['packet', 'a packet with data was sent'],
+  PACKET: ['packet', 'a packet with data was sent, or a packet was lost'],
   [ACK]: ['ack', 'a packet without data was sent: an acknowledgment, or the start or end of a connection'],
   DISK: ['disk', 'a file was changed, fsynced or locked'],
   HOLD_UP: ['delay', 'a delay was injected into a thread'],
-  ACCESS: ['access', 'a thread read or wrote shared state'],
+  ACCESS: ['access', 'a read or write of shared state in the causal chain'],
+  LINK: ['cause', 'a wakeup, an exception or a read after a restart in the causal chain'],
   WRITE: ['write', 'a watched field was written'],
   WAKE_UP: ['wakeup', 'a thread had a spurious wakeup'],
   TIMEOUT: ['timeout', 'a network call timed out'],
@@ -44,12 +45,13 @@ function fittedPlace({ name, node, thread }, room) {
   return visible(short.length <= room ? short : left > 3 ? short.slice(0, room - left - 1) + '…' + short.slice(-left) : short.slice(0, room - 1) + '…')
 }
 
-/** One line of about {@code room} letters. The source location is shortened last. */
+/** Returns one line of about {@code room} letters. If the text is too long, its source location keeps only the file and the line. */
 function fitted(text, location, room) {
   const lines = text.split(/\r?\n/)
   let what = visible(lines[0], /\t/)
   if (lines.length > 1) what += `  (+ ${lines.length - 1} ${lines.length > 2 ? 'lines' : 'line'})`
   if (what.length + location.length > room) what = what.replace(/\b(java|javax|jdk|sun)\.([a-z]\w*\.)*(?=[A-Z])/g, '')
-  const left = Math.max(Math.min(24, room >> 1), room - location.length - 1)
-  return (location && what.length > left + 1 ? what.slice(0, left) + '…' : what) + visible(location)
+  const where = what.length + location.length > room ? location.replace(/^ at [^(]*\(([^()]+:\d+)\).*/, ' at $1') : location
+  const left = Math.max(Math.min(24, room >> 1), room - where.length - 1)
+  return (where && what.length > left + 1 ? what.slice(0, left) + '…' : what) + visible(where)
 }

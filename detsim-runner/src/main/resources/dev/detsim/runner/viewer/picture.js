@@ -1,25 +1,46 @@
-// The page: what is seen of the run, and how people move in it.
+// The event list: which rows it shows, which one is selected, and where it is scrolled to.
 const HIGHEST = 8_000_000 // browsers have no taller elements
 const byId = id => document.getElementById(id)
 const scroller = byId('run')
-const hidden = new Set()
+/** The kinds and nodes that the checkboxes hide, and the events that links have revealed all the same. */
+const hidden = new Set(), revealed = new Set()
+/** The height for which the list was last laid out. */
+let listHeight = 0
 let run, view, place, overview, top = 0, chosen, isFound
 
-/** Rows that fit in the window. */
+/** Returns the number of rows that fit into the list. */
 const page = () => Math.max(1, Math.floor(scroller.clientHeight / ROW))
 const lastTop = () => Math.max(0, view.rows.length - scroller.clientHeight / ROW)
 const height = () => Math.min(HIGHEST, view.rows.length * ROW)
 const shownNodes = () => run.nodes.filter(node => !hidden.has('node ' + node))
+/** Returns the row of an event, or the next row if the event is hidden. */
 const rowOf = at => view.before[at]
+const isShown = at => view.rows[rowOf(at)] === at
+const isInSight = at => rowOf(at) >= top - .01 && rowOf(at) + 1 <= top + listHeight / ROW + .01
+const count = (number, one, many = one + 's') => `${number.toLocaleString('en')} ${number === 1 ? one : many}`
+
+/** Shows a remark beside the toolbar, until the next action. */
+function hint(text, isProblem = false) {
+  byId('hint').textContent = byId('hint').title = visible(text)
+  byId('hint').classList.toggle('problem', isProblem)
+}
+
+const refuse = text => hint(text, true)
 
 function draw() {
-  const gone = top % 1 * ROW, sheetNow = sheet(run, view, place, Math.floor(top), page() + 2, gone)
-  sheetNow.style.top = -gone + 'px'
-  for (const row of sheetNow.querySelectorAll('.row')) {
-    row.classList.toggle('chosen', row.at === chosen)
-    row.classList.toggle('hit', isFound !== undefined && isFound(row.at))
+  const gone = top % 1 * ROW, rows = sheet(run, view, place, Math.floor(top), page() + 2, gone)
+  rows.style.top = -gone + 'px'
+  for (const row of rows.querySelectorAll('.row')) {
+    row.classList.toggle('hit', isFound !== undefined && isFound(+row.dataset.event))
+    row.classList.toggle('revealed', revealed.has(+row.dataset.event))
   }
-  byId('view').replaceChildren(sheetNow)
+  byId('view').replaceChildren(rows)
+  markSelection()
+}
+
+/** Highlights the row of the selected event, and every link to it. */
+function markSelection() {
+  for (const element of document.querySelectorAll('[data-event]')) element.classList.toggle('chosen', +element.dataset.event === chosen)
   drawOverview()
 }
 
@@ -32,21 +53,37 @@ function setColumns(element, { columns }) {
   element.style.setProperty('--columns', columns.slice(0, -1).filter(letters => letters).map(letters => letters + 'ch').join(' ') + ' 1fr')
 }
 
+/** Lays out the list for its current size and rows. */
 function arrange() {
   overview.arrange(shownNodes())
   place = layout(run, shownNodes(), run.bars, scroller.clientWidth)
   setColumns(document.body, place)
   byId('heads').replaceChildren(heads(run, place))
+  listHeight = scroller.clientHeight
   byId('height').style.height = Math.max(0, height() - scroller.clientHeight) + 'px'
 }
 
-/** Shows other kinds or nodes; the chosen event stays where it is. */
-function show() {
-  const offset = chosen === undefined ? 0 : rowOf(chosen) - top
-  view = rowsOf(run, hidden, isFound && byId('only-found').checked ? isFound : () => true)
+/** Computes the rows again. The selected event keeps its position if it is in sight, and otherwise the first row does. */
+function updateRows() {
+  const anchor = view && (chosen !== undefined && isInSight(chosen) ? chosen : view.rows[Math.floor(top)])
+  const offset = anchor === undefined ? 0 : rowOf(anchor) - top
+  view = rowsOf(run, hidden, revealed, isFound && byId('only-found').checked ? isFound : () => true)
   arrange()
-  tellFound()
-  scrollToRow(chosen === undefined ? top : rowOf(chosen) - offset)
+  scrollToRow(anchor === undefined ? 0 : rowOf(anchor) - offset)
+}
+
+/** Applies changed filters, which also hide what links have revealed. */
+function filter() {
+  revealed.clear()
+  updateRows()
+  tellMatches()
+}
+
+function resized() {
+  const wasInSight = chosen !== undefined && isInSight(chosen)
+  arrange()
+  scrollToRow(top)
+  if (wasInSight) scrollIntoSight(chosen)
 }
 
 function scrollToRow(row) {
@@ -55,72 +92,45 @@ function scrollToRow(row) {
   draw()
 }
 
-const HELP = 'Keys: arrows = select an event and show its full text here; t = minimal trigger; e = failure; f / F = next / previous fault or '
-  + 'process event; m = other end of a packet; g = go to a step or time; / = find; n / N = next / previous match; + / - = zoom the overview; '
-  + '0 = reset the zoom; ? = this help.'
+/** Scrolls as little as possible for a neighboring row, and otherwise shows the event with some of its past. */
+function scrollIntoSight(at) {
+  const row = rowOf(at), rows = scroller.clientHeight / ROW
+  if (isInSight(at)) return
+  scrollToRow(row >= top - 1 && row <= top + rows + 1 ? Math.min(row, Math.max(top, row + 1 - rows)) : Math.round(row - rows * .6))
+}
 
-/** All that is known of an event. */
+/** Returns all that is known of an event. */
 function whole(at) {
   const travel = run.end[at] > 0 ? `  takes ${duration(run.end[at] - run.time[at])}` : ''
-  return `${seconds(run, at)} s  step ${run.step[at]}  ${visible(placeOf(run, at).name)}${travel}\n${visible(textOf(run, at), /[\n\t]/)}`
+  return [html('b', '', `step ${run.step[at].toLocaleString('en')}  ${seconds(run, at)} s  ${visible(placeOf(run, at).name)}${travel}\n`),
+    visible(textOf(run, at), /[\n\t]/)]
 }
 
-function choose(at) {
-  if (at === undefined) return
+/** Selects an event without moving any row. */
+function select(at) {
   chosen = at
   overview.follow(at)
-  const row = rowOf(at)
-  byId('whole').textContent = at === run.failure ? HELP : whole(at) // the failure stands above
-  if (row < top || row >= top + page() - 1) scrollToRow(Math.round(row - page() * .6))
-  else draw()
+  byId('whole').replaceChildren(...whole(at))
+  byId('whole').scrollTop = 0
+  hint('')
+  markSelection()
 }
 
-/** To a step such as 9192, or a time such as 5.25 or 5 s. */
-function go(words) {
-  const [, number, unit] = /^\s*([\d.,]+)\s*(s?)\s*$/.exec(words) ?? []
-  if (!number) return
-  const plain = number.replaceAll(',', ''), isTime = unit || plain.includes('.')
-  const at = firstWhere(run, at => isTime ? run.time[at] >= Math.round(plain * 1e9) : run.step[at] >= +plain)
-  choose(view.rows[Math.min(rowOf(at), view.rows.length - 1)])
-}
-
-/** The next row that is wanted, or the one before; after the last found comes the first. */
-function turnTo(way, isWanted) {
-  const count = view.rows.length, from = chosen === undefined ? Math.floor(top) - (way > 0) : rowOf(chosen)
-  const isHidden = chosen !== undefined && view.rows[from] !== chosen
-  for (let i = isHidden && way > 0 ? 0 : 1; i <= count; i++) {
-    const row = from + way * i, inside = row >= 0 && row < count
-    if (!inside && isWanted !== isFound) return
-    const at = view.rows[(row + count) % count]
-    if (isWanted(at)) return choose(at)
+/** Selects an event and brings it into sight, even if the filters hide it. */
+function choose(at) {
+  if (at === undefined) return
+  const wasHidden = !isShown(at)
+  if (wasHidden) {
+    revealed.add(at)
+    updateRows()
   }
+  select(at)
+  scrollIntoSight(at)
+  if (wasHidden) hint('The filters hide this event. It is shown until you change them.')
 }
 
-const isChange = at => ['FAULT', 'PROCESS', 'FAILURE'].includes(kindOf(run, at))
-
-/** From where a packet sets out to where it arrives, and back. */
-function otherEnd() {
-  if (chosen === undefined) return
-  const sent = run.end[chosen] > 0 ? undefined : view.reaching.findLast(at => at < chosen && run.end[at] > 0 && run.arrives[at] === chosen)
-  const other = run.end[chosen] > 0 ? run.arrives[chosen] : sent
-  if (other !== undefined && view.rows[rowOf(other)] === other) choose(other)
-}
-
-function search() {
-  const words = byId('search').value.toLowerCase(), has = text => text.toLowerCase().includes(words)
-  const texts = words && run.texts.which(has), places = words && Uint8Array.from(run.places, place => has(place.name) ? 1 : 0)
-  isFound = words ? at => texts[run.text[at]] + places[run.place[at]] > 0 : undefined
-}
-
-function tellFound() {
-  const count = isFound ? view.rows.reduce((sum, at) => sum + isFound(at), 0) : 0
-  byId('found').textContent = isFound ? count.toLocaleString('en') + (count === 1 ? ' match' : ' matches') : ''
-}
-
-/** The place that the address names, such as #step=9192 or #time=5.25; else the minimal trigger, the failure, or the beginning. */
-function goToAddress() {
-  const [, what, where] = /^#(step|time)=([\d.]+)$/.exec(location.hash) ?? []
-  if (what) go(where + (what === 'time' ? ' s' : ''))
-  else if (run.trigger.length && location.hash !== '#failure') goToTrigger(run.trigger[0])
-  else choose(run.failure)
+/** Moves the selection by some rows. */
+function move(rows) {
+  const from = chosen === undefined ? Math.ceil(top) - (rows > 0) : rowOf(chosen) - (rows > 0 && !isShown(chosen))
+  choose(view.rows[Math.max(0, Math.min(view.rows.length - 1, from + rows))])
 }

@@ -76,11 +76,11 @@ class EventPictureTest {
                 new TraceEvent(1, 315, "a", "main", Kind.PACKET, packet(0, true), new Reach("b", Reach.NEVER)),
                 event(5_000_000_315L, "a", Kind.PACKET, "9 bytes from", Reach.NONE)), PASSED));
         assertThat(new String(bytes, ISO_8859_1)).startsWith(
-                "\1\0\u00ac\2" + "\0\6a/main" + "\1\6PACKET" + "\0\149 bytes from" + "\0" + "\2\0\36" + "\2\1b"
-                        + "\0\0\17" + "\0" + "\3\17ACKNOWLEDGEMENT"
+                "\1\0\u00ac\2" + "\0\6a/main" + "\1\6PACKET" + "\0\149 bytes from" + "\0" + "\2\0\36" + "\2\1b" + "\0"
+                        + "\0\0\17" + "\0" + "\1"
                         + "\1\0610 bytes from 10.0.0.1:4000 to 10.0.0.2:5000, lost"
-                        + "\2" + "\2\47to b:5000, 0 bytes from port 4000, lost" + "\3\0" + "\1\2"
-                        + "\0\5\0" + "\0" + "\1" + "\0" + "\0" + "\0" + "{");
+                        + "\2" + "\2\47to b:5000, 0 bytes from port 4000, lost" + "\3\0" + "\1\2" + "\0"
+                        + "\0\5\0" + "\0" + "\1" + "\0" + "\0" + "\0" + "\0" + "{");
     }
 
     @Test

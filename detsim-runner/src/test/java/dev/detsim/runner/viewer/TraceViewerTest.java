@@ -15,23 +15,24 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@link PageTest} checks in a browser what the page does with the trigger. */
+/** The module {@code viewer-tests} checks in a browser what the page does with these data. */
 class TraceViewerTest {
     @Test
-    void theTriggerIsAppendedAsData(@TempDir Path directory) throws IOException {
+    void theStoryIsAppendedAsData(@TempDir Path directory) throws IOException {
         String before = EventPictureTest.page(Stream.empty(), new Ending("", 1, List.of("test"), Optional.empty()));
         Path page = Files.writeString(directory.resolve("run.html"), before);
-        TraceViewer.markTrigger(page, List.of(new TraceEvent(1, 5, "n", "</script>", Kind.FAULT, "\"reset\"\u2028")));
-        assertThat(page).content().isEqualTo(before.replace("</body>",
-                """
-                        <script class="trigger" type="application/json">[{"kind":"FAULT","node":"n","place":"n/\\u003c/script\\u003e",\
-                        "time":5,"text":"\\"reset\\"\\u2028","location":""}]</script></body>"""));
+        var fault = new TraceEvent(1, 5, "n", "main", Kind.FAULT, "reset");
+        var line = new TraceViewer.Line(fault, "\"reset\"\u2028", false);
+        TraceViewer.addStory(page, List.of(new TraceViewer.Section("</script>", List.of(line))), List.of(fault), _ -> 7);
+        assertThat(page).content().isEqualTo(before.replace("</body>", """
+                <script class="story" type="application/json">{"sections":[{"text":"\\u003c/script\\u003e","links":\
+                [{"event":7,"text":"\\"reset\\"\\u2028","followsGap":false}]}],"added":[],"trigger":[7]}</script></body>"""));
     }
 
     @Test
     void anIncompletePageIsLeftUnchanged(@TempDir Path directory) throws IOException {
         Path page = Files.writeString(directory.resolve("run.html"), "<html>");
-        assertThatIOException().isThrownBy(() -> TraceViewer.markTrigger(page, List.of()))
+        assertThatIOException().isThrownBy(() -> TraceViewer.addStory(page, List.of(), List.of(), _ -> 0))
                 .withMessageContaining("[" + page + "]: expected a complete trace viewer page");
         assertThat(page).hasContent("<html>");
     }

@@ -53,7 +53,8 @@ public final class Endings {
 
     private String origin(Throwable thrown) {
         ClassLoader loader = threads.list().stream().findFirst()
-                .map(first -> first.visible().getContextClassLoader()).orElse(null);
+                .map(first -> first.visible().getContextClassLoader())
+                .orElseGet(Thread.currentThread()::getContextClassLoader);
         return StackFinder.origin(thrown, loader).map(line -> "\n    at " + line).orElse("");
     }
 }

@@ -14,6 +14,7 @@ import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.core.trace.TraceEvent.Reach;
+import dev.detsim.core.trace.Transfer;
 import dev.detsim.core.trace.Watch;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
@@ -33,6 +34,8 @@ public final class EventLog {
     private final @Nullable History history;
     private @Nullable TraceEvent lastSwitch;
     private @Nullable Writes writes;
+    private @Nullable Transfer transfer;
+    private long nextIndex;
     private boolean closed;
 
     /** Creates an empty log, which records if there is a plan. */
@@ -63,7 +66,7 @@ public final class EventLog {
     /** Adds an event that only the causal chain needs. */
     public void addLink(String node, @Nullable SimThread thread, Payload payload) {
         addToHistory(new TraceEvent(clock.steps(), clock.now(), node, thread == null ? "" : thread.name(), Kind.LINK,
-                payload, Reach.NONE));
+                payload, Reach.NONE, 1, nextIndex));
     }
 
     private void addToHistory(TraceEvent event) {
@@ -82,7 +85,7 @@ public final class EventLog {
         TraceEvent last = lastSwitch;
         if (last != null && writes != null && isTraced()) {
             addToHistory(new TraceEvent(clock.steps(), clock.now(), last.node(), last.thread(), Kind.LINK,
-                    new Payload.Failing(), Reach.NONE));
+                    new Payload.Failing(), Reach.NONE, 1, nextIndex));
             writes.failing();
         }
     }
@@ -124,7 +127,10 @@ public final class EventLog {
             latest.add(clock.steps(), clock.now(), node, name, kind, payload);
             return;
         }
-        var event = new TraceEvent(clock.steps(), clock.now(), node, name, kind, payload.get(), reach);
+        boolean transfers = transfer != null && (kind == Kind.NETWORK || kind == Kind.PACKET);
+        var event = new TraceEvent(clock.steps(), clock.now(), node, name, kind, payload.get(),
+                transfers ? new Reach(reach.peer(), reach.end(), Optional.ofNullable(transfer)) : reach, 1,
+                nextIndex++);
         DetsimMode.enterReal();
         try {
             recorder.add(event);
@@ -139,6 +145,16 @@ public final class EventLog {
         } finally {
             DetsimMode.exitReal();
         }
+    }
+
+    /** Sets the bytes that the following network events send or receive; null for none. */
+    public void transfers(@Nullable Transfer bytes) {
+        transfer = bytes;
+    }
+
+    /** Returns the {@linkplain TraceEvent#index index} of the next event. */
+    long nextIndex() {
+        return nextIndex;
     }
 
     /** Returns the number of events in the history so far. */

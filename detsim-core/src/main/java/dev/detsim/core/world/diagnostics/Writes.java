@@ -139,7 +139,7 @@ final class Writes implements DetsimWrites.Witness {
     }
 
     private Write.At at(SimThread t) {
-        return new Write.At(t.process.host().name(), t.name(), clock.steps(), clock.now());
+        return new Write.At(t.process.host().name(), t.name(), clock.steps(), clock.now(), events.nextIndex());
     }
 
     /** What a class initialiser of the JVM writes belongs to no run. */

@@ -37,7 +37,7 @@ final class Messages {
         if (direction != null) {
             flow.there.noteWritten(bytes, offset, length);
             direction.write(bytes, offset, length);
-            direction.between(position, position + length).forEach(summary -> flow.there.noteMessage(true, summary));
+            direction.located(position, position + length).forEach(message -> note(message, position + length, true));
         }
     }
 
@@ -51,8 +51,16 @@ final class Messages {
         if (direction == null) {
             return false;
         }
-        List<String> summaries = direction.deliver(end);
-        summaries.forEach(summary -> flow.back.noteMessage(false, summary));
-        return !summaries.isEmpty();
+        List<Conversation.Located> messages = direction.located(0, end);
+        for (int i = 0; i < messages.size(); i++) {
+            note(messages.get(i), i + 1 < messages.size() ? messages.get(i).position() + 1 : end, false);
+        }
+        return !direction.deliver(end).isEmpty();
+    }
+
+    private void note(Conversation.Located message, long end, boolean isSent) {
+        flow.network.tap().transfers(flow.from.id, message.position(), end, !isSent);
+        (isSent ? flow.there : flow.back).noteMessage(isSent, message.summary());
+        flow.network.tap().transferEnds();
     }
 }

@@ -49,6 +49,7 @@ final class Receiver {
         long length = data - delivered;
         flow.network.tap().arrived(flow.from.id, now, length);
         long undecoded = flow.messages.delivered(data) ? 0 : length;
+        flow.network.tap().transfers(flow.from.id, delivered, end, true);
         if (end > data && undecoded == 0) {
             flow.back.noteRoutine(() -> "receives end of stream from");
         } else if (end > data) {
@@ -57,6 +58,7 @@ final class Receiver {
         } else if (undecoded > 0) {
             flow.back.noteReceived(undecoded);
         }
+        flow.network.tap().transferEnds();
         flow.bytes.show(flow.network.tap(), delivered, data);
         delivered = data;
         ended |= end > data;

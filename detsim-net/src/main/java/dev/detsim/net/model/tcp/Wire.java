@@ -27,8 +27,10 @@ final class Wire extends EventQueue.Event {
     /** Sends the segment from position {@code begin} to before {@code end}, which may be lost. */
     void send(long now, long begin, long end) {
         launched++;
+        flow.network.tap().transfers(flow.from.id, begin, end, false);
         long travel = flow.there.travel(now, (int) (Math.min(end, flow.sender.written()) - begin),
                 flow.messages.inSegment(begin, end));
+        flow.network.tap().transferEnds();
         if (travel == Link.LOST) {
             flow.losses.add(begin, end, now);
             flow.sender.lost(now, now);

@@ -25,16 +25,20 @@ class LostFailureTest {
         @Simulation(seeds = 200)
         void editKeepsTheBug() throws InterruptedException {
             var free = new AtomicInteger(1);
-            for (int i = 0; Triggers.isEdited() && i < 1_000; i++) {
-                assertThat(free.get()).isOne();
-            }
-            sellTwice(free, () -> book(free));
+            sellTwice(free, Triggers.isEdited() ? () -> printAndBook(free) : () -> book(free));
         }
 
         @Simulation(seeds = 200)
         void editFixesTheBug() throws InterruptedException {
             var free = new AtomicInteger(1);
             sellTwice(free, Triggers.isEdited() ? () -> free.compareAndSet(1, 0) : () -> book(free));
+        }
+
+        private static void printAndBook(AtomicInteger free) {
+            System.out.println(free.get() + " seats are free");
+            if (free.get() > 0) {
+                free.decrementAndGet();
+            }
         }
 
         private static void book(AtomicInteger free) {

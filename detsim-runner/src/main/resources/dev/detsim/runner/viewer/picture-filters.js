@@ -1,48 +1,7 @@
-// The top of the page: what failed, and which kinds of events and nodes are shown.
-
-/** Steps and times in a text lead to their events. Histories have times of the day, which begins with the run. */
-const PLACES = /\bstep ([\d,]*\d)|\b([\d,]*\d\.\d+) s\b|\b(\d\d):(\d\d):(\d\d\.\d{3})\b/g
-
-function linked(text) {
-  const parts = []
-  let end = 0
-  for (const found of text.matchAll(PLACES)) {
-    const [words, step, time, hours, minutes, rest] = found
-    parts.push(text.slice(end, found.index), link(words, step ?? (time ?? hours * 3600 + minutes * 60 + +rest) + ' s'))
-    end = found.index + words.length
-  }
-  return [...parts, text.slice(end)]
-}
-
-function link(words, where) {
-  const link = html('a', '', words), plain = where.replaceAll(',', '')
-  link.href = plain.endsWith(' s') ? '#time=' + plain.slice(0, -2) : '#step=' + plain
-  link.onclick = event => {
-    event.preventDefault()
-    go(where)
-  }
-  return link
-}
-
-function tellVerdict() {
-  const { seed, failure } = run, verdict = byId('verdict'), test = visible(run.test.replace(/^(\w+\.)+(?=[A-Z]\w*\.)/, ''))
-  const who = test ? `${test} with seed ${seed}` : `Seed ${seed}`
-  document.title = `${test ? test + ', ' : ''}seed ${seed}: ${failure === undefined ? 'passed' : 'failed at step ' + run.step[failure]}`
-  verdict.classList.toggle('failed', failure !== undefined)
-  if (failure === undefined) {
-    verdict.replaceChildren(`${who}: this run passed.`)
-    return
-  }
-  const [first, ...rest] = visible(textOf(run, failure), /[\n\t]/).trim().split('\n')
-  const place = html('a', '', `${who} failed at step ${run.step[failure].toLocaleString('en')}, ${seconds(run, failure)} s`)
-  place.href = '#failure'
-  place.onclick = () => choose(failure)
-  verdict.replaceChildren(place, ' ', html('strong', '', first))
-  byId('why').replaceChildren(...linked(rest.join('\n').replace(/^\n+/, '')))
-}
+// The checkboxes that show and hide kinds of events and nodes.
 
 /** The kinds of events below the level of a protocol. */
-const LOW_LEVEL = ['WIRE', 'NETWORK', 'PACKET', 'DISK', 'OUTPUT', 'ACCESS', 'STEP']
+const LOW_LEVEL = ['WIRE', 'NETWORK', 'PACKET', 'DISK', 'OUTPUT', 'STEP']
 
 /**
  * A run with commands, statements, requests or a workload opens at that level. Any other run opens without acknowledgments, and without
@@ -69,18 +28,18 @@ function separateWireMessages() {
   })
 }
 
-function addSwitch(to, key, name, count, about) {
+function addSwitch(to, key, name, events, about) {
   const label = html('label', ''), box = html('input', '')
   box.type = 'checkbox'
   box.value = key
   box.checked = !hidden.has(key)
   box.onchange = () => {
     box.checked ? hidden.delete(key) : hidden.add(key)
-    show()
+    filter()
   }
-  label.title = about + '; double-click to show only these'
+  label.title = `${count(events, 'event')}: ${about}; double-click to show only these`
   label.ondblclick = () => check(byId(to), one => one === box)
-  label.append(box, name, ' ', html('small', '', count.toLocaleString('en')))
+  label.append(box, visible(name))
   byId(to).append(label)
 }
 
@@ -90,7 +49,7 @@ function check(switches, isWanted) {
     box.checked = isWanted(box)
     box.checked ? hidden.delete(box.value) : hidden.add(box.value)
   }
-  show()
+  filter()
 }
 
 function addSwitches() {
@@ -104,7 +63,8 @@ function addSwitches() {
   for (const kind of new Set([...Object.keys(KINDS), ...counts.keys()])) {
     if (counts.get(kind) && kind !== 'FAILURE') addSwitch('kinds', kind, kindName(kind), counts.get(kind), KINDS[kind]?.[1] ?? kindName(kind))
   }
-  for (const node of run.nodes) addSwitch('nodes', 'node ' + node, node, nodes.get(node) ?? 0, 'events of this node')
+  run.longestKind = Math.min(9, Math.max(4, ...[...counts.keys()].map(kind => kind ? kindName(kind).length : 0)))
+  for (const node of run.nodes) addSwitch('nodes', 'node ' + node, node, nodes.get(node) ?? 0, 'those of this node')
 }
 
 /** All switches on, or all off if they are. */
