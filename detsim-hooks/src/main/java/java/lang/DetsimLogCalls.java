@@ -16,8 +16,9 @@ import dev.detsim.hooks.Nullable;
  */
 public final class DetsimLogCalls {
     /** A regular expression for the binary or internal names of the classes of logging libraries. */
-    public static final String LIBRARIES = "(java.util.logging|ch.qos.logback|org.slf4j|org.tinylog|org.jboss.log(ging|manager)"
-            + "|org.apache.(logging|log4j|commons.logging)|org.springframework.boot.logging)[./].*";
+    public static final String LIBRARIES =
+            "(java.util.logging|ch.qos.logback|org.slf4j|org.tinylog|org.jboss.log(ging|manager)"
+                    + "|org.apache.(logging|log4j|commons.logging)|org.springframework.boot.logging)[./].*";
 
     /** Stands for every site of a logging library during a free call. */
     private static final int FREE_SITE = 0x4C4F4700 | DetsimAccessPoints.IN_LIBRARY;

@@ -82,7 +82,8 @@ public final class PlanSearch {
         if (needsSearch(first)) {
             return shortcut.apply(first).orElseGet(() -> search(first));
         }
-        return missedPlace(first).or(() -> failedAssumption(first)).or(this::missingLine).map(why -> inconclusive(why, first))
+        return missedPlace(first).or(() -> failedAssumption(first)).or(this::missingLine)
+                .map(why -> inconclusive(why, first))
                 .orElseGet(() -> result(Kind.PASSES, "; it states no failure, so it has no variants", first));
     }
 
@@ -199,7 +200,8 @@ public final class PlanSearch {
         }
         String all = " all " + tried + " variants";
         return missingLine().map(line -> result(Kind.PASSES_BY_ANOTHER_PATH, all + ", but " + line
-                + ", so it does not verify a fix. Keep it, because it can fail again if the bug returns" + anyFailureCounts(), first))
+                + ", so it does not verify a fix. Keep it, because it can fail again if the bug returns"
+                + anyFailureCounts(), first))
                 .orElseGet(() -> new PlanResult(Kind.PASSES, all + anyFailureCounts(), passing.plan(), passing.run()));
     }
 

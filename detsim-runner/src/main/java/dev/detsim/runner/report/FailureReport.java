@@ -85,7 +85,8 @@ public final class FailureReport {
         var run = explanation.first();
         var headline = "seed %d %s: %s".formatted(run.seed(), Failure.verb(run), Failure.headline(run));
         var command = "\nreproduce: " + commandWithAdvice(explanation.failure());
-        var place = run.failure().flatMap(thrown -> Frames.origin(thrown, OwnFrames.of(explanation.subject()))).map(frame -> "\n  at " + Location.original(frame));
+        var place = run.failure().flatMap(thrown -> Frames.origin(thrown, OwnFrames.of(explanation.subject())))
+                .map(frame -> "\n  at " + Location.original(frame));
         return error(headline + command, headline + place.orElse("") + command + "\n" + shared.reference(),
                 run.failure().orElse(null));
     }
@@ -152,7 +153,8 @@ public final class FailureReport {
             if (!explanation.first().recording().printed().isEmpty() && Files.exists(files.output())) {
                 lines.add("Node output: " + files.output());
             }
-            new ViewerPage(explanation, text.story(), command(explanation.failure()), ReproduceCommand.advice(tool)).write(files.page(), options)
+            new ViewerPage(explanation, text.story(), command(explanation.failure()), ReproduceCommand.advice(tool))
+                    .write(files.page(), options)
                     .ifPresent(page -> lines.add("Trace viewer: " + page));
             var inFile = new ArrayList<>(lines);
             var twins = text.story().twins();

@@ -78,7 +78,8 @@ final class FaultSections {
                 .map(finding -> "Recovery: " + state(finding) + "\n  " + Plain.name(finding.event().place())
                         + (finding.read().isContent() ? " reads it" : " looks for it")
                         + in(finding.read().stack(), frames)
-                        + own.missingFrom(finding.read().stack().outline(frames), finding.read().stack().frames().stream())
+                        + own.missingFrom(finding.read().stack().outline(frames),
+                                finding.read().stack().frames().stream())
                                 .map(frame -> " < … < " + Location.brief(frame)).orElse(""))
                 .reduce((first, second) -> first + "\n" + second);
     }

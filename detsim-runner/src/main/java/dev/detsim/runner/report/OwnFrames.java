@@ -19,7 +19,8 @@ record OwnFrames(Predicate<String> isOwnClass) {
     static OwnFrames of(Subject test) {
         return new OwnFrames(name -> {
             try {
-                return OwnClasses.contain(Class.forName(name, false, test.type().getClassLoader()).getProtectionDomain());
+                return OwnClasses
+                        .contain(Class.forName(name, false, test.type().getClassLoader()).getProtectionDomain());
             } catch (ClassNotFoundException | LinkageError notOnTheClassPath) {
                 return false;
             }

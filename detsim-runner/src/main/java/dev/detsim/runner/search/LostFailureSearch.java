@@ -25,7 +25,8 @@ public record LostFailureSearch(long seed, List<Path> plans, Planner planner) im
                 || sweep.result().cancelled()) {
             return Optional.empty();
         }
-        var plans = SeedPlans.of(sweep.trial(), seed, Stream.concat(Stream.of(TestRecord.WHOLE), record.evidence().keySet().stream()).distinct());
+        var plans = SeedPlans.of(sweep.trial(), seed,
+                Stream.concat(Stream.of(TestRecord.WHOLE), record.evidence().keySet().stream()).distinct());
         return plans.isEmpty() ? Optional.empty() : Optional.of(new LostFailureSearch(seed, plans, planner));
     }
 

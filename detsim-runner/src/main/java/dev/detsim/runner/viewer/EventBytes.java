@@ -102,7 +102,8 @@ final class EventBytes {
     /** Returns the kind under which the viewer lists an event. A packet without data is routine unless it is lost, or is a mailbox's, which has no port. */
     static String kind(TraceEvent e) {
         return switch (e.payload()) {
-            case Payload.Packet packet when packet.length() == 0 && !packet.lost() && packet.target().port() != 0 -> "ACKNOWLEDGEMENT";
+            case Payload.Packet packet when packet.length() == 0 && !packet.lost() && packet.target().port() != 0 ->
+                "ACKNOWLEDGEMENT";
             case Payload.Message _ -> "MESSAGE";
             case Payload.Custom custom -> custom.type().toUpperCase(Locale.ROOT).replaceAll("[^A-Z0-9]+", "_");
             default -> e.kind().name();
@@ -112,7 +113,8 @@ final class EventBytes {
     /** Returns the text of an event. Nodes start in the JVM's working directory, so that prefix adds nothing to a path. */
     static String text(TraceEvent e) {
         return switch (e.payload()) {
-            case Payload.DiskCall _, Payload.DataLoss _, Payload.RecoveryRead _ -> e.detail().replace(WORKING_DIRECTORY, "");
+            case Payload.DiskCall _, Payload.DataLoss _, Payload.RecoveryRead _ ->
+                e.detail().replace(WORKING_DIRECTORY, "");
             default -> e.detail();
         };
     }

@@ -95,7 +95,7 @@ function listenToPanel(divider) {
   divider.onpointermove = event => {
     if (!divider.hasPointerCapture(event.pointerId) || !event.movementX) return
     byId('panel').hidden = false
-    byId('panel').style.width = Math.max(160, innerWidth - event.clientX - divider.offsetWidth / 2) + 'px'
+    byId('panel').style.width = Math.max(160, innerWidth - event.clientX - divider.offsetWidth / 2) / innerWidth * 100 + '%'
   }
   divider.ondblclick = togglePanel
 }

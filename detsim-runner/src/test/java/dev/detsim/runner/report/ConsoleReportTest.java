@@ -96,7 +96,8 @@ class ConsoleReportTest {
         var message = "not linearizable" + "\n  client1: put(1) -> ok [0..1, 00:00 to 00:01]".repeat(9)
                 + "\n  client2: get() -> 7 [2..3, 00:01 to 00:02]";
 
-        assertThat(new FailureMessage(failed(message)).brief(new OwnFrames(_ -> false))).anyMatch(line -> line.contains("get() -> 7"));
+        assertThat(new FailureMessage(failed(message)).brief(new OwnFrames(_ -> false)))
+                .anyMatch(line -> line.contains("get() -> 7"));
     }
 
     private static RunResult failed(String message) {

@@ -144,7 +144,8 @@ class FailureReportTest {
         for (var thrown : List.of(refusal, new IllegalStateException("cannot start", refusal),
                 new RuntimeException(refusal))) {
             var run = run(thrown, 1, List.of());
-            assertThat(Failure.headline(run) + Failure.firstLines(Named.of(Samples.Outcomes.class, "chosen"), run)).doesNotContain("x".repeat(1_000))
+            assertThat(Failure.headline(run) + Failure.firstLines(Named.of(Samples.Outcomes.class, "chosen"), run))
+                    .doesNotContain("x".repeat(1_000))
                     .contains("Instead, use Linux 5.6 or later", "Start a container with --cap-add=SYS_PTRACE.",
                             "Detsim.escape(");
         }
@@ -154,7 +155,8 @@ class FailureReportTest {
     void aMessageOfManyLinesKeepsItsLastSentences() {
         var run =
                 run(thrown("lost writes" + "\n  7".repeat(250) + "\nRaise the timeout of the workload."), 1, List.of());
-        assertThat(Failure.firstLines(Named.of(Samples.Outcomes.class, "chosen"), run)).containsSequence("  … and 246 more",
+        assertThat(Failure.firstLines(Named.of(Samples.Outcomes.class, "chosen"), run)).containsSequence(
+                "  … and 246 more",
                 "  Raise the timeout of the workload.");
     }
 

@@ -23,10 +23,12 @@ class TraceViewerTest {
         Path page = Files.writeString(directory.resolve("run.html"), before);
         var fault = new TraceEvent(1, 5, "n", "main", Kind.FAULT, "reset");
         var line = new TraceViewer.Line(fault, "\"reset\"\u2028", false);
-        TraceViewer.addStory(page, List.of(new TraceViewer.Section("</script>", List.of(line))), List.of(fault), _ -> 7);
-        assertThat(page).content().isEqualTo(before.replace("</body>", """
-                <script class="story" type="application/json">{"sections":[{"text":"\\u003c/script\\u003e","links":\
-                [{"event":7,"text":"\\"reset\\"\\u2028","followsGap":false}]}],"added":[],"trigger":[7]}</script></body>"""));
+        TraceViewer.addStory(page, List.of(new TraceViewer.Section("</script>", List.of(line))), List.of(fault),
+                _ -> 7);
+        assertThat(page).content().isEqualTo(before.replace("</body>",
+                """
+                        <script class="story" type="application/json">{"sections":[{"text":"\\u003c/script\\u003e","links":\
+                        [{"event":7,"text":"\\"reset\\"\\u2028","followsGap":false}]}],"added":[],"trigger":[7]}</script></body>"""));
     }
 
     @Test

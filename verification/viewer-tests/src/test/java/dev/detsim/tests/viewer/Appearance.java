@@ -34,13 +34,16 @@ final class Appearance {
                     .as("the list is light").isEqualTo(scheme.equals("light"));
             assertThat(contrastOfPlaceholder(viewer)).isGreaterThan(LEAST_CONTRAST);
         }
-        assertThat(list.width * (list.height + viewer.box("#heads").height)).as("pixels of the list and its heading").isGreaterThan(Viewer.WIDTH * Viewer.HEIGHT / 2);
-        assertThat(viewer.read("const { scrollWidth, scrollHeight } = document.documentElement; return [scrollWidth, scrollHeight]"))
+        assertThat(list.width * (list.height + viewer.box("#heads").height)).as("pixels of the list and its heading")
+                .isGreaterThan(Viewer.WIDTH * Viewer.HEIGHT / 2);
+        assertThat(viewer.read(
+                "const { scrollWidth, scrollHeight } = document.documentElement; return [scrollWidth, scrollHeight]"))
                 .as("the size of the page").isEqualTo(List.of((long) Viewer.WIDTH, (long) Viewer.HEIGHT));
     }
 
     private static double contrastOfPlaceholder(Viewer viewer) {
-        double text = luminance(viewer.read("return getComputedStyle(document.getElementById('search'), '::placeholder').color"));
+        double text = luminance(
+                viewer.read("return getComputedStyle(document.getElementById('search'), '::placeholder').color"));
         double background = luminance(viewer.one("#search").getCssValue("background-color"));
         return (Math.max(text, background) + 0.05) / (Math.min(text, background) + 0.05);
     }

@@ -77,7 +77,7 @@ class ControlsTest {
     void goToTakesEachFormThatThePagePrints(Viewer viewer) {
         viewer.open(page);
         String[][] cases = {{"83", "83"}, {"220", "220"}, {"step 83", "83"}, {"1,204", "1,204"}, {"212 ms", "212"},
-                {"0.5", "500"}, {"2s", "2,000"}, {"00:00:02.100", "2,100"}, {"30000 µs", "30"}, {"2", "2"}};
+            {"0.5", "500"}, {"2s", "2,000"}, {"00:00:02.100", "2,100"}, {"30000 µs", "30"}, {"2", "2"}};
         for (String[] each : cases) {
             assertThat(viewer.press("g", each[0], Keys.ENTER).selected()).startsWith("step " + each[1] + " ");
         }
@@ -181,21 +181,24 @@ class ControlsTest {
 
     @Test
     void theOverviewShowsCutOffNodesInRedAndStoppedOnesInGray(Viewer viewer) {
-        assertThat(viewer.open(page).read("""
-                const canvas = document.getElementById('overview'), colors = []
-                for (let y = 0; y < canvas.height; y++) {
-                  const [red, , blue, alpha] = canvas.getContext('2d').getImageData(canvas.width / 2, y, 1, 1).data
-                  if (alpha > 120 && alpha < 135) colors.push(red > blue + 60 ? 'red' : Math.abs(red - blue) < 9 ? 'gray' : 'other')
-                }
-                return [...new Set(colors)].filter(color => color !== 'other').sort()""")).isEqualTo(List.of("gray", "red"));
+        assertThat(viewer.open(page)
+                .read("""
+                        const canvas = document.getElementById('overview'), colors = []
+                        for (let y = 0; y < canvas.height; y++) {
+                          const [red, , blue, alpha] = canvas.getContext('2d').getImageData(canvas.width / 2, y, 1, 1).data
+                          if (alpha > 120 && alpha < 135) colors.push(red > blue + 60 ? 'red' : Math.abs(red - blue) < 9 ? 'gray' : 'other')
+                        }
+                        return [...new Set(colors)].filter(color => color !== 'other').sort()"""))
+                .isEqualTo(List.of("gray", "red"));
     }
 
     @Test
     void aPrintoutHasSevenHundredEventsFromTheScrollPosition(Viewer viewer) {
         String first = viewer.open(page, "#step=1000").rows().getFirst();
-        var _ = viewer.read("""
-                addEventListener('beforeprint', () => window.printed = [...document.querySelectorAll('#paper .sheet .words')].map(one => one.textContent))
-                return true""");
+        var _ = viewer
+                .read("""
+                        addEventListener('beforeprint', () => window.printed = [...document.querySelectorAll('#paper .sheet .words')].map(one => one.textContent))
+                        return true""");
         String pdf = new String(Base64.getDecoder().decode(viewer.print()), ISO_8859_1);
         assertThat(Pattern.compile("/Type /Page\\b").matcher(pdf).results().count()).isBetween(20L, 21L);
         assertThat(viewer.read("return [printed.length, printed[0]]")).isEqualTo(List.of(700L, first));

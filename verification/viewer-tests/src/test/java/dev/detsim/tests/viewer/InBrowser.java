@@ -11,7 +11,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(Chromium.class)
-@EnabledIf(value = "dev.detsim.tests.viewer.Chromium#isInstalled",
-        disabledReason = "chromium and chromedriver are not on the PATH")
+@EnabledIf(value = "dev.detsim.tests.viewer.Chromium#isInstalled", disabledReason = "chromium and chromedriver are not on the PATH")
 @interface InBrowser {
 }

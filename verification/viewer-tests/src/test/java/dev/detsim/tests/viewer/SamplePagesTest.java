@@ -26,7 +26,7 @@ class SamplePagesTest {
 
     @ParameterizedTest
     @CsvSource({"RACE, LastSeat.java", "DISK, Lesson4Disk.java", "CLUSTER, LostOrder.java",
-            "SERVICE, SoldOutShop.java"})
+        "SERVICE, SoldOutShop.java"})
     void thePageHasTheFailingLineAndTheCommandOfItsReport(Sample sample, String source, Viewer viewer) {
         String line = ProcessResult.found("\\((" + source + ":\\d+)\\)", sample.report());
         String command = ProcessResult.found("(?m)^reproduce: (.*)$", sample.report());
@@ -137,7 +137,8 @@ class SamplePagesTest {
 
     @Test
     void aPassingRunOpensAtItsStart(Viewer viewer) {
-        assertThat(viewer.open(Sample.PASSING.page()).text("header")).isEqualTo("Lesson4Disk.fixed with seed 1: this run passed.");
+        assertThat(viewer.open(Sample.PASSING.page()).text("header"))
+                .isEqualTo("Lesson4Disk.fixed with seed 1: this run passed.");
         assertThat(viewer.press("e").hint()).isEqualTo("This run passed.");
         assertThat(viewer.press("t").hint()).isEqualTo("This page has no minimal trigger.");
         assertThat(viewer.press(Keys.DOWN).selected()).matches("(?s)step [01] .*");

@@ -174,7 +174,8 @@ final class Viewer implements AutoCloseable {
 
     /** Returns the page as a PDF file, in Base64. */
     String print() {
-        return String.valueOf(browser.executeCdpCommand("Page.printToPDF", Map.of("preferCSSPageSize", true)).get("data"));
+        return String
+                .valueOf(browser.executeCdpCommand("Page.printToPDF", Map.of("preferCSSPageSize", true)).get("data"));
     }
 
     @Override

@@ -67,14 +67,24 @@ class FreeLoggingTest {
         assertSameRuns(library, directory);
     }
 
-    /** The trace hashes differ, because they cover what is printed. */
-    private static void assertSameRuns(String library, Path directory) throws Exception {
+    @LongTest(quickForm = "eachSeedHasTheSameRunAtInfoAndAtDebug")
+    @Test
+    void aLibraryThatTheUserSearchesKeepsItsSchedulingPoints(@TempDir Path directory) throws Exception {
+        var output = output("logback", directory, "-Ddetsim.memory=ch.qos.logback.");
+        assertThat(runsAt("DEBUG", output)).hasSize(SEEDS).isNotEqualTo(runsAt("INFO", output));
+    }
+
+    private static List<String> output(String library, Path directory, String... options) throws Exception {
         Path file = Files.writeString(directory.resolve("log.xml"), library.equals("logback") ? LOGBACK : LOG4J);
-        var result = AnotherJvm.of(FreeLoggingTest.class, library).withAgent().classPath(LoggersTest.classPath(library))
+        return AnotherJvm.of(FreeLoggingTest.class, library).withAgent().classPath(LoggersTest.classPath(library))
                 .options("-D" + library + ".configurationFile=" + file, "-Dorg.slf4j.simpleLogger.log.DEBUG=debug",
                         "-Dorg.slf4j.simpleLogger.logFile=System.out")
-                .run().succeeded();
+                .options(options).run().succeeded();
+    }
 
+    /** The trace hashes differ, because they cover what is printed. */
+    private static void assertSameRuns(String library, Path directory) throws Exception {
+        var result = output(library, directory);
         assertThat(result).filteredOn(line -> line.contains("books Seat[row=7]")).hasSize(2 * SEEDS);
         assertThat(runsAt("DEBUG", result)).isEqualTo(runsAt("INFO", result)).hasSize(SEEDS)
                 .anyMatch(run -> run.endsWith("false")).anyMatch(run -> run.endsWith("true"));
@@ -89,7 +99,8 @@ class FreeLoggingTest {
         for (long seed = 0; seed < SEEDS; seed++) {
             for (String level : List.of("INFO", "DEBUG")) {
                 RunResult run = Simulator.seed(seed).result(_ -> sellTwice(debugLog(args[0], level)));
-                System.out.println("at %s: %d steps, %d ns, %b".formatted(level, run.steps(), run.nanos(), run.passed()));
+                System.out
+                        .println("at %s: %d steps, %d ns, %b".formatted(level, run.steps(), run.nanos(), run.passed()));
             }
         }
     }
