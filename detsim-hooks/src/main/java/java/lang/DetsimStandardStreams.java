@@ -26,7 +26,7 @@ public abstract class DetsimStandardStreams {
     /** Notes that the program has an appender or a handler through which it can read what is logged. */
     public abstract void logsAreRead();
 
-    /** Returns whether the program has such an appender, or the calling process has redirected a standard stream. */
+    /** Returns whether the program has such an appender, or has ever redirected a standard stream. */
     public abstract boolean areLogsRead();
 
     /** Records a log entry of the calling thread, with its exception or null. The logger itself prints the entry. */

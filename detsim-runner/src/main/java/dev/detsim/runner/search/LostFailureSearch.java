@@ -5,7 +5,6 @@ import dev.detsim.runner.corpus.SeedPlans;
 import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.coverage.Coverage;
 import dev.detsim.runner.executor.Runs;
-import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.plan.Planner;
 import dev.detsim.runner.verdict.TestRecord;
 import java.nio.file.Path;
@@ -18,10 +17,9 @@ import java.util.stream.Stream;
  * pass alone does not show that the bug is gone.
  */
 public record LostFailureSearch(long seed, List<Path> plans, Planner planner) implements Search {
-    /** Returns the search that must follow a sweep; empty unless the sweep is such a replay. */
-    public static Optional<Search> after(SeedSearch.Swept sweep, TestRecord record, Planner planner) {
-        if (!(sweep.trial().settings().mode() instanceof Mode.SingleSeed(long seed)) || record.failures() > 0
-                || !record.known(Check.SEEDS).isEmpty() || sweep.result().testedNothing()
+    /** Returns the search that must follow the replay of a seed; empty unless it has passed and has a plan. */
+    public static Optional<Search> after(long seed, SeedSearch.Swept sweep, TestRecord record, Planner planner) {
+        if (record.failures() > 0 || !record.known(Check.SEEDS).isEmpty() || sweep.result().testedNothing()
                 || sweep.result().cancelled()) {
             return Optional.empty();
         }

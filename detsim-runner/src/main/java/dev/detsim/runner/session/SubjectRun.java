@@ -86,7 +86,10 @@ final class SubjectRun {
             record.add(skipped.isPresent() ? new Coverage(search.check(), StopReason.NOT_RUN, 0, skipped)
                     : run(search, deadlines.of(search, searches.subList(index + 1, searches.size()))));
         }
-        swept().flatMap(sweep -> LostFailureSearch.after(sweep, record, setup.planner())).ifPresent(this::runExtra);
+        if (trial.settings().mode() instanceof Mode.SingleSeed(long seed)) {
+            swept().flatMap(sweep -> LostFailureSearch.after(seed, sweep, record, setup.planner()))
+                    .ifPresent(this::runExtra);
+        }
         report();
         searches.forEach(search -> search.conclude(record));
         if (trial.settings().mode() instanceof Mode.SingleSeed && record.failures() == 0

@@ -5,14 +5,16 @@ import dev.detsim.core.trace.TraceEvent;
 import dev.detsim.core.trace.TraceEvent.Reach;
 import dev.detsim.core.trace.Transfer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
+import java.util.SequencedMap;
 
 /** Pairs the events in which a node receives something with those that have sent it, by their positions in a stream. */
 final class Arrivals {
-    /** The messages and packets that have not arrived yet, by stream. */
-    private final Map<Long, List<Sent>> underWay = new TreeMap<>();
+    /** Maximum number of streams that wait for an arrival. No event receives a UDP datagram, so those would add up. */
+    private static final int MOST_STREAMS = 1 << 16;
+    /** The messages and packets that have not arrived yet, by stream. The stream that was used last comes last. */
+    private final SequencedMap<Long, List<Sent>> underWay = new LinkedHashMap<>(16, 0.75f, true);
 
     private record Sent(int index, Transfer bytes, boolean isMessage) {
     }
@@ -42,6 +44,8 @@ final class Arrivals {
         }
         if (sent.isEmpty()) {
             underWay.remove(bytes.stream());
+        } else if (underWay.size() > MOST_STREAMS) {
+            underWay.pollFirstEntry();
         }
         return senders.stream().map(Sent::index).toList();
     }

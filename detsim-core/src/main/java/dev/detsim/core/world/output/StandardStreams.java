@@ -7,7 +7,6 @@ import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.lifecycle.Processes;
 import java.io.PrintStream;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The standard output and error of each simulated process, which the process may redirect. */
@@ -18,7 +17,7 @@ public final class StandardStreams extends DetsimStandardStreams {
     private final RunLog log;
     /** Preempts a thread whose time slice is over. */
     private final Consumer<SimThread> passCall;
-    private boolean hasOwnAppender;
+    private boolean areLogsRead;
 
     /** Creates the streams of a world. Unless they are redirected, they write to {@code output}. */
     public StandardStreams(Processes processes, Threads threads, Output output, RunLog log,
@@ -50,11 +49,13 @@ public final class StandardStreams extends DetsimStandardStreams {
 
     @Override
     public void setOut(@Nullable PrintStream stream) {
+        areLogsRead |= stream != null && !output.owns(stream);
         processes.current().out(() -> stream);
     }
 
     @Override
     public void setErr(@Nullable PrintStream stream) {
+        areLogsRead |= stream != null && !output.owns(stream);
         processes.current().err(() -> stream);
     }
 
@@ -65,18 +66,12 @@ public final class StandardStreams extends DetsimStandardStreams {
 
     @Override
     public void logsAreRead() {
-        hasOwnAppender = true;
+        areLogsRead = true;
     }
 
     @Override
     public boolean areLogsRead() {
-        SimProcess process = processes.current();
-        return hasOwnAppender || isRedirected(process.out()) || isRedirected(process.err());
-    }
-
-    private boolean isRedirected(@Nullable Supplier<@Nullable PrintStream> stream) {
-        PrintStream current = stream == null ? null : stream.get();
-        return current != null && !output.owns(current);
+        return areLogsRead;
     }
 
     @Override

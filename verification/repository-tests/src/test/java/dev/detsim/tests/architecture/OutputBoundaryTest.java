@@ -26,7 +26,7 @@ class OutputBoundaryTest {
             "SharedOutput",
             "Surroundings", "TraceViewer", "UnitWriter");
     /** Only the stated failure of a plan quotes the program, and {@code StatedFailure} masks it. */
-    private static final List<String> PLANS = List.of("Corpus", "KeptPlan", "PlanFile", "WorldRun");
+    private static final List<String> PLANS = List.of("Corpus", "KeptPlan", "PlanFile", "SeedPlans", "WorldRun");
     /** They print detsim's own words, or results that another class has masked. */
     private static final List<String> NO_DATA = List.of("Agents", "BuildMemory", "ChildJvm", "Connection", "DaemonLog",
             "DaemonMain", "Daemons", "Execution",

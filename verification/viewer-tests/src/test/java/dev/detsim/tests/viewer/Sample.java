@@ -16,6 +16,8 @@ enum Sample {
     RACE("com.example.lessons.LastSeat#isSoldOnce"), DISK("com.example.lessons.Lesson4Disk#broken(dev.detsim.Sim)"),
     CLUSTER("com.example.replicas.LostOrder#everyServerGetsEveryOrder(dev.detsim.Sim)"),
     SERVICE(SoldOutShop.class.getName() + "#sellsEachItemOnce(dev.detsim.Sim)"),
+    /** A failure without a detailed run, whose page has only the events that a recording keeps. */
+    UNEXPLAINED(SoldOutShop.class.getName() + "#sellsEachItemOnceToo(dev.detsim.Sim)"),
     PASSING("com.example.lessons.Lesson4Disk#fixed(dev.detsim.Sim)");
 
     private static final Map<Sample, String> REPORTS = new EnumMap<>(Sample.class);
@@ -29,7 +31,8 @@ enum Sample {
     /** Returns the page that the report names, or that of {@code detsim.events} for a passing run. */
     Path page() {
         String report = report();
-        return this == PASSING ? requestedPage() : Path.of(ProcessResult.found("(?m)^Trace viewer: (.*)$", report));
+        return this == PASSING ? requestedPage()
+                : Path.of(ProcessResult.found("(?m)^Trace viewer: (.*\\.html)( \\(some.*)?$", report));
     }
 
     /** Returns the page of {@code detsim.events}, which shows the run before shrinking. */
@@ -53,6 +56,8 @@ enum Sample {
                         "1", "detsim.events", eventFile().toString()));
         if (this == PASSING) {
             request.configurationParameter("detsim.seed", "1");
+        } else if (this == UNEXPLAINED) {
+            request.configurationParameter("detsim.explain", "0");
         }
         var listener = new SummaryGeneratingListener();
         SharedJvms.enable();

@@ -19,14 +19,14 @@ import org.openqa.selenium.WebElement;
 @InBrowser
 class SamplePagesTest {
     @ParameterizedTest
-    @EnumSource
+    @EnumSource(mode = Mode.EXCLUDE, names = "UNEXPLAINED")
     void theListGetsMostOfTheWindowInBothColorSchemes(Sample sample, Viewer viewer) throws IOException {
         Appearance.check(viewer.open(sample.page()), sample.name());
     }
 
     @ParameterizedTest
     @CsvSource({"RACE, LastSeat.java", "DISK, Lesson4Disk.java", "CLUSTER, LostOrder.java",
-        "SERVICE, SoldOutShop.java"})
+        "SERVICE, SoldOutShop.java", "UNEXPLAINED, SoldOutShop.java"})
     void thePageHasTheFailingLineAndTheCommandOfItsReport(Sample sample, String source, Viewer viewer) {
         String line = ProcessResult.found("\\((" + source + ":\\d+)\\)", sample.report());
         String command = ProcessResult.found("(?m)^reproduce: (.*)$", sample.report());

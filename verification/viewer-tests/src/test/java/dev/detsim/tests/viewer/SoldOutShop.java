@@ -10,6 +10,7 @@ import dev.detsim.junit.Simulation;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -37,6 +38,12 @@ class SoldOutShop {
         assertThat(get("/stock")).as("items left").isEqualTo("8");
     }
 
+    /** The same test under another name, so that it gets a page of its own. */
+    @Simulation
+    void sellsEachItemOnceToo(Sim sim) throws Exception {
+        sellsEachItemOnce(sim);
+    }
+
     private static String get(String path) throws IOException {
         try (var in = URI.create("http://shop:8080" + path).toURL().openStream()) {
             return new String(in.readAllBytes(), UTF_8);
@@ -60,7 +67,7 @@ class SoldOutShop {
     }
 
     private static String query(String sql) throws IOException {
-        try (var socket = new Socket("db", 5432)) {
+        try (var socket = new Socket(InetAddress.getAllByName("db")[0], 5432)) {
             socket.getOutputStream().write((sql + "\n").getBytes(UTF_8));
             return new String(socket.getInputStream().readAllBytes(), UTF_8);
         }

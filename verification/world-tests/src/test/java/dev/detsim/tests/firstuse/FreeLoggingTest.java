@@ -232,7 +232,7 @@ class FreeLoggingTest {
             var hasStarted = new AtomicBoolean();
             Thread.ofPlatform().start(() -> {
                 while (!hasStarted.get()) {
-                    Thread.yield();
+                    Thread.onSpinWait();
                 }
                 isDone[0] = true;
             });
