@@ -52,7 +52,8 @@ final class RecoveryReads {
     /** Records the first read of an open file or directory, unless it has lost the path under which it was opened. */
     void read(Supplier<Disk> disk, Inode file) {
         String path = unread.isEmpty() ? null : unread.remove(caller() + "/" + file.number());
-        if (path != null && disk.get().look(path, true).value() instanceof Inode found && found.number() == file.number()) {
+        Inode found = path == null ? null : disk.get().look(path, true).value();
+        if (path != null && found != null && found.number() == file.number()) {
             add(disk.get(), path, true);
         }
     }
