@@ -11,9 +11,11 @@ import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
+import dev.detsim.core.trace.Transfer;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -149,6 +151,14 @@ public interface DriverContext {
      */
     void work(LongSupplier nanos);
 
+    /**
+     * Returns a condition that holds while the calling thread only writes to files and fsyncs them. It ends when the thread waits, uses
+     * the network, reads, opens, renames or deletes a file, or ends. All calls within one such burst return the same object.
+     */
+    default BooleanSupplier burst() {
+        return () -> false;
+    }
+
     /** Runs a wait of the calling thread that a fault causes, and that therefore does not count as a slow reaction of its process. */
     default void stall(Runnable wait) {
         wait.run();
@@ -209,4 +219,9 @@ public interface DriverContext {
      * @param detail  what else there is to say; only asked for when the run is being recorded
      */
     void packet(int from, int to, long arrival, Supplier<Payload> detail);
+
+    /** Sets the bytes that the following network events send or receive; null for none. Only recorded runs need to call this. */
+    default void transfers(@Nullable Transfer bytes) {
+        // Only the trace viewer needs it.
+    }
 }

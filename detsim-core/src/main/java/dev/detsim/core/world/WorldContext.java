@@ -24,6 +24,7 @@ import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent.Reach;
+import dev.detsim.core.trace.Transfer;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.StackFinder;
 import dev.detsim.core.vm.Stepper;
@@ -39,7 +40,10 @@ import dev.detsim.core.world.lifecycle.Processes;
 import java.lang.ref.Reference;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -50,6 +54,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link DriverContext}. */
 final class WorldContext implements DriverContext {
+    /** The calls that can come between a write and its fsync. */
+    private static final Set<SystemCall> IN_BURST = EnumSet.of(SystemCall.APPEND, SystemCall.OVERWRITE,
+            SystemCall.TRUNCATE, SystemCall.LOOKUP, SystemCall.OTHER_DISK, SystemCall.FSYNC);
+
     private static final Reason WORKS = new Reason("simulated disk or network latency", false);
     private static final JavaNioAccess BUFFERS = SharedSecrets.getJavaNioAccess();
     private final PublishedPorts publishedPorts = new PublishedPorts();
@@ -226,10 +234,19 @@ final class WorldContext implements DriverContext {
     private void point(Point at, SystemCall call, Supplier<String> what) {
         SimThread t = threads.running();
         if (t != null) {
+            if (!IN_BURST.contains(call)) {
+                t.endBurst();
+            }
             effects.next(t, call, what);
             t.process.startUp().usesDevice(now());
             points.beforeEffect(t, at);
         }
+    }
+
+    @Override
+    public BooleanSupplier burst() {
+        SimThread t = threads.running();
+        return t == null ? DriverContext.super.burst() : t.burst();
     }
 
     @Override
@@ -340,6 +357,11 @@ final class WorldContext implements DriverContext {
             events.add(Kind.PACKET, nodes.hosts().get(from).name(), threads.running(), detail,
                     new Reach(peer, arrival));
         }
+    }
+
+    @Override
+    public void transfers(@Nullable Transfer bytes) {
+        events.transfers(bytes);
     }
 
     @Override

@@ -17,6 +17,7 @@ public final class StandardStreams extends DetsimStandardStreams {
     private final RunLog log;
     /** Preempts a thread whose time slice is over. */
     private final Consumer<SimThread> passCall;
+    private boolean areLogsRead;
 
     /** Creates the streams of a world. Unless they are redirected, they write to {@code output}. */
     public StandardStreams(Processes processes, Threads threads, Output output, RunLog log,
@@ -48,17 +49,29 @@ public final class StandardStreams extends DetsimStandardStreams {
 
     @Override
     public void setOut(@Nullable PrintStream stream) {
+        areLogsRead |= stream != null && !output.owns(stream);
         processes.current().out(() -> stream);
     }
 
     @Override
     public void setErr(@Nullable PrintStream stream) {
+        areLogsRead |= stream != null && !output.owns(stream);
         processes.current().err(() -> stream);
     }
 
     @Override
     public boolean isStandard(PrintStream stream) {
         return output.owns(stream);
+    }
+
+    @Override
+    public void logsAreRead() {
+        areLogsRead = true;
+    }
+
+    @Override
+    public boolean areLogsRead() {
+        return areLogsRead;
     }
 
     @Override
