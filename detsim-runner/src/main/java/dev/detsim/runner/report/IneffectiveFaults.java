@@ -36,6 +36,7 @@ public final class IneffectiveFaults {
     /** What happens on a node whatever it does. */
     private static final Set<String> ALONE = Set.of("kill", "pause", "power-off", "clock-jump");
     private static final String DISK = "disk-";
+    private static final String BANDWIDTH = "bandwidth";
     private static final String RESET = "reset";
     private static final String SILENT = "silent-connection";
     private static final String ERROR_REPLY = "error-reply";
@@ -94,13 +95,14 @@ public final class IneffectiveFaults {
                 && hasWork(tally, kind);
     }
 
-    /** Where nothing is written or sent, nothing can go wrong with disks or the network; and only connections are reset or silenced. */
+    /** Where nothing is written or sent, nothing can go wrong with disks or the network; only connections are reset or silenced, and only bytes need bandwidth. */
     private static boolean hasWork(Tally tally, String kind) {
         if (kind.equals(ERROR_REPLY)) {
             // A test that enables all kinds may have no HTTP calls. One that has no other faults has tested nothing.
             return total(tally, CounterNames.CONNECTIONS) > 0 && injected(tally).allMatch(ERROR_REPLY::equals);
         }
         String work = kind.startsWith(DISK) ? CounterNames.DISK_WRITES
+                : kind.equals(BANDWIDTH) ? CounterNames.NETWORK_BYTES
                 : kind.startsWith(RESET) || kind.equals(SILENT) ? CounterNames.CONNECTIONS : CounterNames.PACKETS;
         return ALONE.contains(kind) || total(tally, work) > 0;
     }

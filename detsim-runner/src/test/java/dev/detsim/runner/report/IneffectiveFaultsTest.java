@@ -63,6 +63,13 @@ class IneffectiveFaultsTest {
     }
 
     @Test
+    void bandwidthMustHaveAnEffectOnlyIfPacketsCarryBytes() {
+        assertForgiven(tally(50, Map.of("drawn.bandwidth", 2L, "segments", 1L)), "[bandwidth], injected 100 times");
+        assertThat(IneffectiveFaults.message(tally(50, Map.of("drawn.bandwidth", 2L, "segments", 1L, "bytes", 1L))))
+                .isPresent();
+    }
+
+    @Test
     void errorRepliesWithoutEffectFailASweepThatHasNoOtherFaults() {
         assertThat(IneffectiveFaults
                 .message(tally(50, Map.of("drawn.error-reply", 2L, "drawn.kill", 0L, "connections", 1L))).orElseThrow())
