@@ -32,7 +32,7 @@ final class FaultsInForce {
     private final Network network;
     private final OpenSockets sockets;
     private final Draws victims;
-    private final List<Fault> faults = new ArrayList<>();
+    private final List<InForce> faults = new ArrayList<>();
 
     FaultsInForce(DriverContext context, Network network, OpenSockets sockets) {
         this.context = context;
@@ -117,6 +117,12 @@ final class FaultsInForce {
     private String name(InetSocketAddress socket) {
         Host host = context.hostAt(socket.getAddress());
         return (host == null ? socket.getAddress().getHostAddress() : host.name()) + ":" + socket.getPort();
+    }
+
+    /** Returns whether a partition or a steady delay is in force. */
+    boolean keepNodesApart() {
+        return faults.stream().anyMatch(fault -> fault.cut.isPresent()
+                || (fault.rule instanceof Rule.Only(_, Rule rule) && rule instanceof Rule.Steady));
     }
 
     /** Ends all. */

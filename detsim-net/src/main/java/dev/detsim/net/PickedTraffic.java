@@ -62,6 +62,13 @@ class PickedTraffic implements Traffic {
         return and(packet -> packet.to() == number, " to " + node.name(), Optional.of(node.name()));
     }
 
+    /** Selects the packets from any of these nodes. */
+    final PickedTraffic fromAny(List<? extends Node> nodes) {
+        BitSet numbers = faults.numbers(nodes);
+        return and(packet -> packet.from() >= 0 && numbers.get(packet.from()),
+                " from " + String.join(", ", nodes.stream().map(Node::name).toList()));
+    }
+
     /** Selects the packets to any of these nodes. */
     final PickedTraffic toAny(List<? extends Node> nodes) {
         BitSet numbers = faults.numbers(nodes);
@@ -170,7 +177,7 @@ class PickedTraffic implements Traffic {
         return verdict == null ? Verdict.PASS : verdict;
     }
 
-    private Fault install(Rule rule, String what) {
+    final Fault install(Rule rule, String what) {
         return faults.install(only(rule), what + " " + name, Optional.empty());
     }
 

@@ -8,6 +8,7 @@ import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
+import dev.detsim.core.trace.SystemCall;
 import dev.detsim.net.jdk.OpenSockets;
 import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Network;
@@ -47,7 +48,7 @@ final class PostOffice {
     }
 
     private void post(Host from, String to, Mail letter) {
-        context.point(Point.NETWORK);
+        context.point(SystemCall.SEND_MESSAGE, () -> "");
         Host target = context.hostNamed(to);
         if (target == null) {
             throw new IllegalArgumentException(

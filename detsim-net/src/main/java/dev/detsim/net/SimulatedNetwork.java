@@ -172,6 +172,19 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     }
 
     @Override
+    public Fault delay(List<? extends Node> senders, List<? extends Node> receivers, Duration delay, Duration longest) {
+        long now = faults.context.now();
+        return fromAny(senders).toAny(receivers).install(
+                new Rule.Steady(delay.toNanos(), now + Math.min(longest.toNanos(), Long.MAX_VALUE - now)),
+                "extra latency of " + delay.toMillis() + " ms for");
+    }
+
+    @Override
+    public boolean keepsNodesApart() {
+        return faults.keepNodesApart();
+    }
+
+    @Override
     public void silenceOne(Node node) {
         int number = faults.number(node);
         faults.silence(packet -> packet.from() == number, 1);

@@ -85,6 +85,12 @@ public interface WorldAccess extends Integration {
      */
     void suspect(List<String> operations);
 
+    /** Returns whether a partition or a steady delay is in force, so that a node may not hear of a write. */
+    boolean areNodesApart();
+
+    /** Declares that the calling thread only drives the clients of a workload, so that its timeouts are not taken for the program's. */
+    void drivesWorkload();
+
     /** Notes that the calling thread works on an operation, so that shrinking can keep the order of threads within it. */
     void performs(String operation);
 

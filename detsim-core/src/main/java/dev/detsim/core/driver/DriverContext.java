@@ -114,6 +114,11 @@ public interface DriverContext {
         // only reports want to know
     }
 
+    /** Notes that the running thread is about to wait with a timeout of so many nanoseconds, whose timer is due at {@code deadline}. */
+    default void setsTimeout(long nanos, long deadline) {
+        // only fault injection wants to know
+    }
+
     /** The running thread no longer waits for this, since its time is over. */
     default void timedOut(Supplier<Reason> waited) {
         // only reports want to know

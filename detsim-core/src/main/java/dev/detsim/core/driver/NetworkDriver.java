@@ -37,6 +37,15 @@ public interface NetworkDriver extends DetsimNetwork, Network {
     /** Delays a share of the packets to these nodes. Every order of magnitude between the two bounds is equally likely. */
     Fault reorderingTo(List<? extends Node> receivers, double rate, Duration least, Duration most);
 
+    /**
+     * Delays each packet from one of the senders to one of the receivers by the same time. No packet is delayed beyond {@code longest} from
+     * now, so none is left over when the fault ends as planned.
+     */
+    Fault delay(List<? extends Node> senders, List<? extends Node> receivers, Duration delay, Duration longest);
+
+    /** Returns whether a partition or a {@linkplain #delay steady delay} is in force. */
+    boolean keepsNodesApart();
+
     /** Makes one connection of a node silent for good, if it has any. */
     void silenceOne(Node node);
 

@@ -37,8 +37,11 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     /** The kinds of long outage. Partitions and pauses are more likely, because their nodes come back with outdated beliefs. */
     private static final List<FaultKind> OUTAGES =
             List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.PARTITION,
-                    FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PARTITION_ONE_WAY, FaultKind.BRIDGE,
+                    FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PARTITION_ONE_WAY, FaultKind.BRIDGE,
                     FaultKind.MAJORITIES_RING, FaultKind.KILL, FaultKind.POWER_OFF);
+    /** The share of the long pauses that wait for a send or a write, and the most of those that they wait for. */
+    private static final double PAUSES_BEFORE_WRITES = 0.75;
+    private static final int MOST_WRITES = 6;
     /** The share of the disk errors that fail a single call. */
     private static final double SINGLE_ERRORS = 0.25;
 
@@ -148,7 +151,14 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
         List<FaultKind> usable = OUTAGES.stream().filter(quorum.possible(wishes.kinds())::contains).toList();
         time = at;
         return usable.isEmpty() ? Optional.empty()
-                : Optional.of(draw(usable.get(draws.below(usable.size())), duration)).filter(this::keepsQuorum);
+                : Optional.of(draw(usable.get(draws.below(usable.size())), duration)).filter(this::keepsQuorum)
+                        .map(fault -> fault.kind() == FaultKind.PAUSE ? beforeWrite(fault, draws) : fault);
+    }
+
+    /** Usually moves a pause to just before a send or a write, where the node has already checked that it may act. */
+    static FaultEvent beforeWrite(FaultEvent pause, Draws draws) {
+        return draws.chance(PAUSES_BEFORE_WRITES) ? pause.before(FaultEvent.Counting.WRITE, 1 + draws.below(MOST_WRITES))
+                : pause;
     }
 
     private FaultEvent draw(FaultKind kind, long duration) {

@@ -80,7 +80,7 @@ public final class FaultActions {
             case PAUSE -> pause(chosen(e).get(0));
             case PARTITION -> network().partition(chosen(e), others(e));
             case PARTITION_ONE_WAY -> network().partitionOneWay(chosen(e), others(e));
-            case SLOW_LINK -> slow(e);
+            case SLOW_LINK -> e.steady().map(direction -> delay(e, direction, nanos)).orElseGet(() -> slow(e));
             case LOSS -> both(network().loss(e.strength() / 100.0), network().duplication(e.strength() / 100.0));
             case BRIDGE -> network().arrange(ordered(e), Partition.BRIDGE);
             case MAJORITIES_RING -> network().arrange(ordered(e), Partition.MAJORITIES_RING);
@@ -159,6 +159,27 @@ public final class FaultActions {
                     VERY_LATE);
         }
         return network().reorderingTo(chosen(e), rate, SHORTEST_DELAY, LONGEST_DELAY);
+    }
+
+    private Fault delay(FaultEvent e, FaultEvent.Direction direction, long nanos) {
+        boolean isInbound = direction == FaultEvent.Direction.INBOUND;
+        return network().delay(isInbound ? others(e) : chosen(e), isInbound ? chosen(e) : others(e),
+                Duration.ofMillis(e.strength()), Duration.ofNanos(nanos));
+    }
+
+    /** Returns the number of packets that a target has sent to other nodes. */
+    long packetsFrom(SimNode target) {
+        return nodes.others(target).stream().mapToLong(other -> packets(target, other)).sum();
+    }
+
+    /** Returns whether a packet has gone over a link that a partition can cut. */
+    boolean hasTraffic() {
+        return targets.stream().anyMatch(one -> (targets.size() == 1 ? nodes.others(one) : targets).stream()
+                .anyMatch(other -> other != one && packets(one, other) + packets(other, one) > 0));
+    }
+
+    private long packets(SimNode from, SimNode to) {
+        return drivers.network() == null ? 0 : network().sent(from, to).packets();
     }
 
     private Fault slow(FaultEvent e) {

@@ -1,12 +1,14 @@
 package dev.detsim.core.fault;
 
 import dev.detsim.FaultKind;
+import dev.detsim.Faults;
 import dev.detsim.core.driver.DiskDriver;
 import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.node.SimNode;
 import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.process.StartUp;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Omission;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Survey;
@@ -29,6 +31,8 @@ public final class FaultReach {
     private final RunLog log;
     private final Set<Period> periods = new LinkedHashSet<>();
     private final Map<String, Restart> restarts = new TreeMap<>();
+    private boolean canDelay;
+    private int longestDelayMillis;
 
     /** The arguments of a call of {@code Sim.faults}. */
     private record Period(List<String> targets, List<FaultKind> kinds) {
@@ -50,13 +54,18 @@ public final class FaultReach {
         this.log = log;
     }
 
-    void targets(List<SimNode> targets, Set<FaultKind> kinds) {
+    void targets(List<SimNode> targets, Faults enabled) {
+        canDelay |= CombinedFaults.arePossible(enabled, targets.size());
         targets.stream().filter(node -> FaultActions.role(node) != Survey.Role.STUBS).map(SimNode::name)
                 .forEach(log.downNodes::watch);
-        periods.add(new Period(targets.stream().map(SimNode::name).toList(), kinds.stream().sorted()
+        periods.add(new Period(targets.stream().map(SimNode::name).toList(), enabled.kinds().stream().sorted()
                 .filter(kind -> !effects.operations.isListing()
                         || Stream.of(Operation.values()).anyMatch(each -> FaultEvent.suits(kind, each)))
                 .toList()));
+    }
+
+    void injected(FaultEvent fault) {
+        longestDelayMillis = Math.max(longestDelayMillis, fault.steady().isPresent() ? fault.strength() : 0);
     }
 
     void crashes(SimNode node) {
@@ -73,6 +82,9 @@ public final class FaultReach {
             return;
         }
         log.downNodes.countIn(log);
+        if (canDelay) {
+            log.count(CounterNames.LONGEST_DELAY, longestDelayMillis);
+        }
         nodes.nodes().forEach(this::countNode);
         String test = nodes.test().name();
         if (gets(test, FaultKind.RESET)) {

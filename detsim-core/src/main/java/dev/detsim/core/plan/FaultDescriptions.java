@@ -31,8 +31,7 @@ final class FaultDescriptions {
             case BRIDGE -> "network partition splits " + targets + " into two halves joined by one node" + lasts;
             case MAJORITIES_RING ->
                 "network partition lets each of " + targets + " reach a different majority" + lasts;
-            case SLOW_LINK -> "packets from " + String.join(" to ", targets) + " get about " + strength
-                    + " ms of extra latency" + lasts;
+            case SLOW_LINK -> slowLink(fault) + lasts;
             case HOLD -> "packets from " + names + " are held back" + lasts + ", then delivered";
             case LOSS -> strength + "% of packets are lost, and as many datagrams duplicated," + lasts;
             case REORDERING ->
@@ -50,6 +49,14 @@ final class FaultDescriptions {
             case SILENT_CONNECTION -> "one connection of " + names + " goes silent for good";
             case SLOW_STATEMENT -> strength + "% of the statements on " + names + " stall" + lasts;
         };
+    }
+
+    private static String slowLink(FaultEvent fault) {
+        String nodes = String.join(" to ", fault.targets());
+        return fault.steady()
+                .map(direction -> "packets " + (direction == FaultEvent.Direction.INBOUND ? "to " : "from ") + nodes
+                        + " are delayed by " + Durations.text(fault.strength() * 1_000_000L))
+                .orElse("packets from " + nodes + " get about " + fault.strength() + " ms of extra latency");
     }
 
     private static String others(List<String> targets, List<String> nodes) {

@@ -22,9 +22,11 @@ import java.util.Optional;
  * @param place    where the program is when it strikes, in place of its time and effect
  * @param counting what {@code effect} counts
  * @param ofCall   the stall or the error, if it is the fault of a single system call
+ * @param steady   the direction of the packets, if it is a slow link that delays all packets to or from one node by the same time
  */
 public record FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength,
-        int effect, Optional<Place> place, Counting counting, Optional<CallFault> ofCall) implements Disturbance {
+        int effect, Optional<Place> place, Counting counting, Optional<CallFault> ofCall,
+        Optional<Direction> steady) implements Disturbance {
     /** The strength of a disk error that fails a single call. */
     public static final int ONCE = -1;
 
@@ -34,20 +36,35 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
         EFFECT,
         /** Their fsyncs after its time. Just before an fsync, a power failure has the most data to lose or tear. */
         FSYNC,
+        /** Their sends, and their calls that change a file, after its time. A pause there separates a check from the action that relies on it. */
+        WRITE,
         /** Each {@link Operation} of its one target since the start of the run. Such a fault has no time. */
         OPERATION
     }
+
+    /** The packets of a node that a steady delay affects. */
+    public enum Direction {
+        INBOUND,
+        OUTBOUND
+    }
+
+    /** Returns a delay of all packets to or from a node, by the same number of milliseconds. */
+    public static FaultEvent steadyDelay(String node, Direction direction, int millis, long at, long duration) {
+        return new FaultEvent(FaultKind.SLOW_LINK, at, duration, List.of(node), millis, 0, Optional.empty(),
+                Counting.EFFECT, Optional.empty(), Optional.of(direction));
+    }
+
     /** Returns a fault before an operation of one node. It lasts for so many nanoseconds, during which a disk error fails every call. */
     public static FaultEvent beforeOperation(FaultKind kind, String node, int operation, long duration) {
         int strength = kind == FaultKind.DISK_ERROR || kind == FaultKind.SLOW_STATEMENT ? 100 : 0;
         return new FaultEvent(kind, 0, duration, List.of(node), strength, operation,
-                Optional.empty(), Counting.OPERATION, Optional.empty());
+                Optional.empty(), Counting.OPERATION, Optional.empty(), Optional.empty());
     }
 
     /** Returns the fault of one system call of a node, which lasts for so many nanoseconds. */
     public static FaultEvent beforeOperation(CallFault fault, String node, int operation, long duration) {
         return new FaultEvent(fault.kind(), 0, duration, List.of(node), 0, operation, Optional.empty(),
-                Counting.OPERATION, Optional.of(fault));
+                Counting.OPERATION, Optional.of(fault), Optional.empty());
     }
 
     /** Returns whether it waits for a time, and not for a place or an operation. */
@@ -62,22 +79,22 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy that waits for so many of these. */
     public FaultEvent before(Counting counted, int number) {
-        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted, ofCall);
+        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted, ofCall, steady);
     }
 
     /** Returns a copy with another duration, in nanoseconds. */
     public FaultEvent lasting(long nanos) {
-        return new FaultEvent(kind, at, nanos, targets, strength, effect, place, counting, ofCall);
+        return new FaultEvent(kind, at, nanos, targets, strength, effect, place, counting, ofCall, steady);
     }
 
     /** Returns a copy of another kind. */
     public FaultEvent as(FaultKind other) {
-        return new FaultEvent(other, at, duration, targets, strength, effect, place, counting, Optional.empty());
+        return new FaultEvent(other, at, duration, targets, strength, effect, place, counting, Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy with another strength. */
     public FaultEvent withStrength(int other) {
-        return new FaultEvent(kind, at, duration, targets, other, effect, place, counting, ofCall);
+        return new FaultEvent(kind, at, duration, targets, other, effect, place, counting, ofCall, steady);
     }
 
     /** Returns whether it ends processes, which restart when it is over. */
@@ -105,12 +122,12 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy with another time, in nanoseconds, if it has one. */
     public FaultEvent movedTo(long time) {
-        return isTimed() ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall)
+        return isTimed() ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall, steady)
                 : this;
     }
     /** One that strikes at its time, or at an effect after it. */
     public FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength, int effect) {
-        this(kind, at, duration, targets, strength, effect, Optional.empty(), Counting.EFFECT, Optional.empty());
+        this(kind, at, duration, targets, strength, effect, Optional.empty(), Counting.EFFECT, Optional.empty(), Optional.empty());
     }
 
     /** One that strikes at its time. */
@@ -125,7 +142,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** The same at a place of the program, from which on it lasts so long, in nanoseconds. */
     public FaultEvent before(Place where, long lasts) {
-        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall);
+        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall, steady);
     }
 
     @Override
@@ -150,7 +167,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Whether some of its targets cannot do their part of a quorum. */
     public boolean disables() {
-        return disables(kind) || ofCall().filter(fault -> !fault.isOnce()).isPresent();
+        return disables(kind) || steady.isPresent() || ofCall().filter(fault -> !fault.isOnce()).isPresent();
     }
 
     /** Whether a fault of this kind keeps nodes from doing their part of a quorum. */

@@ -2,6 +2,7 @@ package dev.detsim.core.plan;
 
 import dev.detsim.FaultKind;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -11,12 +12,13 @@ import java.util.stream.Stream;
 /** Reads the line of a fault in the text of a plan. Its nodes and its strength must be what faults of its kind have. */
 final class FaultReader {
     private static final Pattern FORM = Pattern.compile("fault (?<kind>\\S+)(?: (?<nodes>\\S+))? (?:at (?<at>"
-            + PlanReader.NUMBER + ")s(?: (?<counted>effect|fsync) (?<effect>\\d{1,9}))?"
+            + PlanReader.NUMBER + ")s(?: (?<counted>effect|fsync|write) (?<effect>\\d{1,9}))?"
             + "|before operation (?<operation>[1-9]\\d{0,8})|before (?<what>\\S+) (?<number>[1-9]\\d{0,8}) in (?<method>\\S+)) for (?<lasts>"
             + PlanReader.NUMBER
             + ")s(?: (?<strength>\\S.*))?");
     /** A comma between nodes. A comma can also end a name in a place, and the space after that one must stay. */
     private static final Pattern COMMA = Pattern.compile(" ?, ?(?!for \\d|\\d+ in )");
+    private static final Pattern STEADY = Pattern.compile("(?<delay>.*) (?<direction>inbound|outbound)");
     private static final String EXPECTED =
             "fault KIND NODE,NODE at 1.5s for 0.2s. Some kinds also end with a strength: by 30ms, of 12% or to 100kB/s";
 
@@ -69,10 +71,14 @@ final class FaultReader {
                             + " n1 before operation 17");
         }
         checkTargets(kind, targets);
-        int strength = ofCall.isPresent() ? 0 : strength(kind, ending);
+        Matcher steady = STEADY.matcher(ending);
+        boolean isSteady = kind == FaultKind.SLOW_LINK && steady.matches();
+        check(kind, targets, !isSteady || targets.size() == 1, "one node, whose packets are delayed");
+        int strength = ofCall.isPresent() ? 0 : strength(kind, isSteady ? steady.group("delay") : ending);
         long duration = PlanReader.nanos(m.group("lasts"));
         var unplaced = new FaultEvent(kind, 0, duration, targets, strength, 0, Optional.empty(),
-                FaultEvent.Counting.EFFECT, ofCall);
+                FaultEvent.Counting.EFFECT, ofCall,
+                isSteady ? Optional.of(constant(FaultEvent.Direction.class, steady.group("direction"))) : Optional.empty());
         if (m.group("operation") != null) {
             check(kind, targets, 1, 1, "one node, whose operations are counted");
             return unplaced.before(FaultEvent.Counting.OPERATION,
@@ -85,9 +91,13 @@ final class FaultReader {
         if (duration > Long.MAX_VALUE - at) {
             throw PlanReader.tooLong();
         }
-        return new FaultEvent(kind, at, duration, targets, strength).before(
-                "fsync".equals(m.group("counted")) ? FaultEvent.Counting.FSYNC : FaultEvent.Counting.EFFECT,
-                m.group("effect") == null ? 0 : Integer.parseInt(m.group("effect")));
+        return m.group("effect") == null ? unplaced.movedTo(at)
+                : unplaced.movedTo(at).before(constant(FaultEvent.Counting.class, m.group("counted")),
+                        Integer.parseInt(m.group("effect")));
+    }
+
+    private static <E extends Enum<E>> E constant(Class<E> type, String word) {
+        return Enum.valueOf(type, word.toUpperCase(Locale.ROOT));
     }
 
     private static Place place(Matcher m, List<String> targets) {

@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
  * fault kill n2 before fsync 3 in com.example.Log.append for 0.6s
  * fault reset n1 before operation 17 for 0.6s
  * fault slow-link n1,n2 at 2s for 1s by 30ms
+ * fault slow-link n3 at 3s for 1s by 140ms inbound
  * fault loss at 4s for 1s of 12%
  * switches accesses 8 starts 4 others 16
  * speed n1 4000ns
@@ -53,7 +54,7 @@ import java.util.stream.Collectors;
  * The second kill strikes when n2 is about to do that for the third time; see {@link Place}.
  * A thread of n1 takes 4 to 8 µs to go on after it has waited. Each delay names a {@link Position}. The second one preempts its thread
  * and runs thread 3. With {@code schedule calm}, threads run until they block, unless they are delayed.
- * {@code schedule random variant 2} has the same workload and faults, but other thread choices and timer jitter. {@link Cut} explains the line {@code cut}.
+ * {@code schedule random variant 2} has the same workload and faults, but other thread choices and wakeup times. {@link Cut} explains the line {@code cut}.
  * {@code random} in place of {@code listed} leaves the faults, the delays or the schedule to the seed; delays may also be
  * {@code none} or {@code always} there. {@code switches accesses 8 starts 4 others 16 with plain memory} has points before accesses to
  * plain memory, too. {@code disks random}, {@code processors random} and {@code switches random} also leave the choice to the seed; see
@@ -179,7 +180,8 @@ public final class PlanText {
     public static String line(FaultEvent e) {
         String targets = e.targets().isEmpty() ? "" : " " + String.join(",", e.targets());
         String strength = switch (e.kind()) {
-            case SLOW_LINK, CLOCK_JUMP -> " by " + e.strength() + "ms";
+            case SLOW_LINK, CLOCK_JUMP -> " by " + e.strength() + "ms"
+                    + e.steady().map(direction -> " " + direction.name().toLowerCase(Locale.ROOT)).orElse("");
             case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT ->
                 e.strength() == FaultEvent.ONCE ? " once" : " of " + e.strength() + "%";
             case ERROR_REPLY -> " with " + ErrorReply.numbered(e.strength()).code();

@@ -8,35 +8,25 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How fast nodes are: how long a thread takes to go on after it has waited, and how late its timers end. A loop that hands work
+ * How fast nodes are: how long a thread takes to go on after it has waited, which also makes its timers late. A loop that hands work
  * to another thread and waits for it turns as often in a second as it would on a real machine.
  */
 public final class NodeSpeeds {
     /** The fastest nodes take between this and twice as much, the slowest sixteen times as long. */
     private static final int FASTEST_NANOS = 2_000;
     private static final int SPEEDS = 5;
-    /** One timer in 32 ends that many times later than most. */
-    private static final int DOUBLINGS = 5;
     private final long key;
-    private final Draws timers;
     private final Map<String, NodeSpeed> known = new TreeMap<>();
 
     /** As the list says, and as the key of a run draws it for the other nodes. */
     NodeSpeeds(List<NodeSpeed> listed, long key) {
         this.key = key;
-        timers = new Draws(key, "timers");
         listed.forEach(speed -> known.put(speed.node(), speed));
     }
 
     /** The speeds of all nodes that have run, and of those that were listed. */
     public List<NodeSpeed> all() {
         return List.copyOf(known.values());
-    }
-
-    /** How long a timer of the thread lasts, in nanoseconds: a little longer than it was asked to, never less. */
-    public long stretched(ThreadState thread, long delay) {
-        long stretched = delay + timers.tailed(of(thread), DOUBLINGS);
-        return stretched < 0 ? delay : stretched;
     }
 
     /** The least time that the next step of a thread takes, in nanoseconds; the longest ones take twice as long. */

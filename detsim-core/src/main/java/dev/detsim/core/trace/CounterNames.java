@@ -17,6 +17,10 @@ public final class CounterNames {
     public static final String IMPOSSIBLE_FAULTS = "faults that can never strike ";
     /** The milliseconds of the longest partition, pause or downtime; absent unless such faults are enabled and the test body has returned. */
     public static final String LONGEST_OUTAGE = "longest outage in ms";
+    /** The milliseconds of the longest steady delay; absent unless such delays are possible and the test body has returned. */
+    public static final String LONGEST_DELAY = "longest steady delay in ms";
+    /** Prefix of the milliseconds of a timeout that the program has set while there were faults. The counter is 1. */
+    public static final String TIMEOUT = "timeout in ms: ";
     /** Prefix of the largest number of fault targets that were down at once. The number of targets follows. */
     public static final String MOST_DOWN = "most nodes down at once, of ";
     /** Prefix of what a run's faults have left out: the name of an {@link Omission}, a space, and what it applies to. */
@@ -59,6 +63,8 @@ public final class CounterNames {
     public static final String CUT_OFF = "cut off";
     /** The number of packets sent. */
     public static final String PACKETS = "segments";
+    /** The number of bytes that sockets have received. The objects of a mailbox have no size. */
+    public static final String NETWORK_BYTES = "bytes";
     /** The number of TCP connections opened. */
     public static final String CONNECTIONS = "connections";
     /** The number of writes to simulated disks. */

@@ -23,6 +23,8 @@ public enum SystemCall {
     RECEIVE("receive", Operation.NETWORK, ECONNRESET),
     /** A call that only waits or wakes, or the scheduling point before a {@link #SEND}. It is no call site. */
     AUXILIARY("", Operation.NETWORK),
+    /** A send that does not use TCP, such as that of a datagram or a mailbox. It gets no error. */
+    SEND_MESSAGE("", Operation.NETWORK),
     OTHER_NETWORK("", Operation.NETWORK),
     /** The opening of a file or directory that exists. */
     OPEN("open", Operation.DISK, EMFILE, EIO),
@@ -69,6 +71,14 @@ public enum SystemCall {
         this.word = word;
         this.operation = operation;
         this.errors = List.of(errors);
+    }
+
+    /** Returns whether it sends data or changes a file. */
+    public boolean isWrite() {
+        return switch (this) {
+            case SEND, SEND_MESSAGE, OVERWRITE, APPEND, TRUNCATE, RENAME, UNLINK -> true;
+            default -> false;
+        };
     }
 
     /** Returns its name for users; empty if it stands for several calls. */

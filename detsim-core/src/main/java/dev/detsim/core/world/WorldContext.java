@@ -233,6 +233,14 @@ final class WorldContext implements DriverContext {
     }
 
     @Override
+    public void setsTimeout(long nanos, long deadline) {
+        SimThread t = threads.running();
+        if (t != null) {
+            effects.timeouts.announce(t, nanos, deadline);
+        }
+    }
+
+    @Override
     public void listens() {
         SimThread t = threads.running();
         if (t != null) {

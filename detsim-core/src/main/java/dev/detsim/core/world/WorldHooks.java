@@ -3,6 +3,7 @@ package dev.detsim.core.world;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.SeedInput;
@@ -12,7 +13,7 @@ import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.RunLog;
-import dev.detsim.core.world.injection.Choices;
+import dev.detsim.core.world.injection.ProgramTimeouts;
 import dev.detsim.core.world.lifecycle.Uncaught;
 import dev.detsim.core.world.output.StandardStreams;
 import java.util.concurrent.ScheduledFuture;
@@ -26,7 +27,7 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
     private final Stepper stepper;
     private final SchedulingPoints points;
     private final ProgramClocks clocks;
-    private final Choices choices;
+    private final ProgramTimeouts timeouts;
     private final RunLog log;
     private final Uncaught uncaught;
     private final Escapes escapes;
@@ -35,7 +36,7 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
     World owner;
 
     WorldHooks(StandardStreams streams, ProcessIdentifiers identifiers, ProcessRuntime jvm, Threads threads,
-            Stepper stepper, SchedulingPoints points, ProgramClocks clocks, Choices choices, RunLog log,
+            Stepper stepper, SchedulingPoints points, ProgramClocks clocks, ProgramTimeouts timeouts, RunLog log,
             Uncaught uncaught, Escapes escapes) {
         super(streams, identifiers, jvm);
         this.jvm = jvm;
@@ -43,7 +44,7 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
         this.stepper = stepper;
         this.points = points;
         this.clocks = clocks;
-        this.choices = choices;
+        this.timeouts = timeouts;
         this.log = log;
         this.uncaught = uncaught;
         this.escapes = escapes;
@@ -86,6 +87,7 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
 
     @Override
     public void done(DetsimContinuation thread) {
+        timeouts.threadEnded((SimThread) thread);
         jvm.threadEnded((SimThread) thread);
     }
 
@@ -211,7 +213,13 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
 
     @Override
     public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
-        return stepper.clock.after(choices.stretched(threads.running(), unit.toNanos(delay)), command);
+        TimerEntry timer = stepper.clock.after(unit.toNanos(delay), command);
+        // The JDK sets the timer after it has unmounted the thread, so no thread is running.
+        SimThread waiting = stepper.stepping;
+        if (waiting != null) {
+            timeouts.waitBegins(waiting, unit.toNanos(delay), timer);
+        }
+        return timer;
     }
 
     @Override

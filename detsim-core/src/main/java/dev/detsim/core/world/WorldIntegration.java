@@ -161,6 +161,18 @@ final class WorldIntegration implements WorldAccess {
     }
 
     @Override
+    public boolean areNodesApart() {
+        var network = drivers.network();
+        return network != null && network.keepsNodesApart();
+    }
+
+    @Override
+    public void drivesWorkload() {
+        threads.checkInside("WorldAccess");
+        effects.timeouts.ignore(requireNonNull(threads.running()));
+    }
+
+    @Override
     public void performs(String operation) {
         threads.checkInside("WorldAccess");
         handovers.ifPresent(own -> own.performs(requireNonNull(threads.running()), PlanText.test(operation)));

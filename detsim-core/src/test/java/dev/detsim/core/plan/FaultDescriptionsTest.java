@@ -23,6 +23,8 @@ class FaultDescriptionsTest {
             bridge a,b,c at 1s for 3s | network partition splits [a, b, c] into two halves joined by one node for 3 s
             majorities-ring a,b,c,d at 1s for 3s | network partition lets each of [a, b, c, d] reach a different majority for 3 s
             slow-link n1,n2 at 1s for 3s by 30ms | packets from n1 to n2 get about 30 ms of extra latency for 3 s
+            slow-link n1 at 1s for 3s by 140ms inbound | packets to n1 are delayed by 140 ms for 3 s
+            slow-link n1 at 1s for 30s by 2500ms outbound | packets from n1 are delayed by 2.5 s for 30 s
             hold n1 at 1s for 3s | packets from n1 are held back for 3 s, then delivered
             loss at 1s for 3s of 12% | 12% of packets are lost, and as many datagrams duplicated, for 3 s
             reordering at 1s for 3s of 12% | 12% of packets are reordered for 3 s

@@ -184,6 +184,8 @@ class PlanTextTest {
             faults listed;fault loss at 4s for 1s by 12ms | the strength of loss is [by 12ms]: expected a percentage
             faults listed;fault loss at 4s for 1s of 200% | the strength of loss is [of 200%]: expected a percentage from 0 to 100
             faults listed;fault slow-link n1 at 4s for 1s of 30% | the strength of slow-link is [of 30%]: expected the added latency
+            faults listed;fault slow-link a,b at 4s for 1s by 3ms inbound | the nodes of slow-link are [a, b]: expected one node, whose packets are delayed
+            faults listed;fault clock-jump n1 at 4s for 1s by 3ms inbound | the strength of clock-jump is [by 3ms inbound]: expected the size
             faults listed;fault bandwidth at 4s for 1s to 0kB/s | the strength of bandwidth is [to 0kB/s]: expected the bandwidth limit
             faults listed;fault kill n1 at 4s for 1s of 30% | the strength of kill is [of 30%]: expected nothing after its duration
             faults listed;fault kill n1 before write 0 in C.d for 1s | expected fault KIND NODE,NODE at 1.5s for 0.2s

@@ -22,6 +22,7 @@ final class KernelTimers {
     /** The moment at which a wait for so many nanoseconds ends that begins now. */
     long end(long nanos) {
         long end = context.now() + nanos + late(Math.clamp(nanos / 1000, LEAST_SLACK, MOST_SLACK));
+        context.setsTimeout(nanos, end);
         return end < 0 ? Waiters.NEVER : end;
     }
 

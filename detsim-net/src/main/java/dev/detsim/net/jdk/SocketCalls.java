@@ -210,7 +210,7 @@ public final class SocketCalls implements DetsimSocketCalls {
     /** In blocking mode a write that had begun returns what it wrote, if the descriptor is closed or the peer is gone. */
     @Override
     public long write(int fd, ByteBuffer[] from, int offset, int length) throws IOException {
-        sockets.point(descriptors.isTcp(fd) ? SystemCall.AUXILIARY : SystemCall.OTHER_NETWORK);
+        sockets.point(descriptors.isTcp(fd) ? SystemCall.AUXILIARY : SystemCall.SEND_MESSAGE);
         Descriptor to = at(fd);
         try {
             long written = buffers.write(to.file(), from, offset, length);
@@ -261,7 +261,7 @@ public final class SocketCalls implements DetsimSocketCalls {
 
     @Override
     public void send(int fd, byte[] bytes, InetAddress address, int port) throws IOException {
-        sockets.point();
+        sockets.point(SystemCall.SEND_MESSAGE);
         try {
             ((UdpSocket) at(fd).file()).send(address, port, bytes);
         } catch (ErrnoException e) {

@@ -27,6 +27,7 @@ final class CounterTable {
                 .filter(counter -> !counter.getKey().startsWith(CounterNames.IMPOSSIBLE_FAULTS))
                 .filter(counter -> !counter.getKey().startsWith(CounterNames.CONTAINER_NOTICE))
                 .filter(counter -> !counter.getKey().startsWith(CounterNames.LEFT_OUT))
+                .filter(counter -> !counter.getKey().startsWith(CounterNames.TIMEOUT))
                 .filter(counter -> !counter.getKey().startsWith(CounterNames.WARNING))
                 .filter(counter -> !counter.getKey().startsWith(CounterNames.COMPILER_WARNING))
                 .map(counter -> Map.entry(label(counter.getKey()), counter.getValue()))

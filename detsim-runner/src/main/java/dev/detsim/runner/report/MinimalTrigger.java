@@ -30,7 +30,7 @@ final class MinimalTrigger {
     /** Does the same, and ends the line of each delay with its note. */
     static String of(Explanation explanation, int most, Function<TraceEvent, String> note) {
         return LABEL + explanation.reduction().map(minimal -> minimal.isUnchanged() ? unchanged(minimal, explanation)
-                : summary(minimal) + unfinished(minimal, explanation) + items(minimal, most, note))
+                : summary(minimal) + unfinished(minimal, explanation) + items(minimal, explanation.first(), most, note))
                 .orElseGet(() -> whyNot(explanation));
     }
 
@@ -119,7 +119,7 @@ final class MinimalTrigger {
         return number == 0 ? "" : Figures.count(number, noun);
     }
 
-    private static String items(Reduction minimal, int most, Function<TraceEvent, String> note) {
+    private static String items(Reduction minimal, RunResult original, int most, Function<TraceEvent, String> note) {
         boolean listsDelays = minimal.isDone()
                 || minimal.needed() - minimal.faults().size() + minimal.switches() <= MOST_UNPROVEN_DELAYS;
         var delays = minimal.holdUps().stream().filter(_ -> listsDelays)
@@ -128,8 +128,11 @@ final class MinimalTrigger {
         var operations = minimal.operations().isEmpty() ? Stream.<String>empty()
                 : Stream.of((minimal.operations().size() == 1 ? "operation " : "operations ")
                         + Plain.line(String.join(", ", minimal.operations())));
+        // The original run has had more waits, so it knows more timeouts.
+        var faults = minimal.faults().stream()
+                .map(fault -> fault(fault) + TimeoutLines.note(fault.event(), original.counters().keySet()));
         List<String> all = Stream
-                .of(minimal.faults().stream().map(MinimalTrigger::fault), delays, operations,
+                .of(faults, delays, operations,
                         minimal.cause().environment().stream())
                 .flatMap(items -> items).toList();
         return Plain.first(all, most).stream().map(item -> "\n  " + item).collect(Collectors.joining());

@@ -44,8 +44,11 @@ final class FaultIsolation {
             return Optional.empty();
         }
         var last = faults.getLast();
-        return attempts.firstFailing(IntStream.range(1, TIME_STEPS)
-                .mapToObj(step -> last.movedTo(last.at() - last.at() / TIME_STEPS * step))
+        // A long steady delay may be needed only to keep a workload running until the outage at its end.
+        var inPlaceOfDelay = faults.stream().filter(fault -> fault.steady().isPresent() && fault.end() == last.end()
+                && fault.at() < last.at()).map(delay -> last.movedTo(delay.at()));
+        return attempts.firstFailing(Stream.concat(inPlaceOfDelay, IntStream.range(1, TIME_STEPS)
+                .mapToObj(step -> last.movedTo(last.at() - last.at() / TIME_STEPS * step)))
                 .map(earlier -> failing.withFaults(List.of(earlier))));
     }
 

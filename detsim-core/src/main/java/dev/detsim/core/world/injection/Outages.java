@@ -60,6 +60,8 @@ public final class Outages {
     private long spent;
     private long addedToLimit;
     private long longest;
+    /** The end of the latest long delay. An outage before then is a part of that delay. */
+    private long delayedUntil;
     /** How the test can get longer outages; empty if it has never enabled any outage. */
     private String remedy = "";
 
@@ -95,6 +97,7 @@ public final class Outages {
         faults = null;
         workload = null;
         latest = Optional.empty();
+        delayedUntil = 0;
         from = NEVER;
     }
 
@@ -116,11 +119,11 @@ public final class Outages {
         }
     }
 
-    /** Returns the duration of a long outage, if one should begin now. */
-    public OptionalLong due() {
+    /** Returns the duration of a long outage, if one should begin now. Only some seeds have them, unless {@code isForAnySeed}. */
+    public OptionalLong due(boolean isForAnySeed) {
         long now = clock.now();
         Workload current = workload;
-        if (!times.hasAny() || now < from || (current != null && now > current.start + current.duration * 2 / 3)) {
+        if (!(isForAnySeed || times.hasAny()) || now < from || (current != null && now > current.start + current.duration * 2 / 3)) {
             return OptionalLong.empty();
         }
         long deadline = Math.min(limit, TestTimeouts.earliest(threads, current != null && current.thread.number != 0));
@@ -142,7 +145,12 @@ public final class Outages {
 
     /** Returns the longest duration of an ordinary fault. */
     private long ordinary() {
-        return Math.max(SHORTEST, LONGEST_ORDINARY * requireNonNull(faults).meanFault().toNanos());
+        return ordinary(requireNonNull(faults));
+    }
+
+    /** Returns the longest duration of an ordinary fault at some pace. */
+    public static long ordinary(Faults pace) {
+        return Math.max(SHORTEST, LONGEST_ORDINARY * pace.meanFault().toNanos());
     }
 
     /** Returns whether the test tolerates long outages now. */
@@ -158,17 +166,38 @@ public final class Outages {
     /** Records an outage that begins now, until the result is closed. */
     public Fault begins(long duration) {
         Long start = clock.now();
-        if (areAllowed() && duration > ordinary() && duration <= Math.max(LONGEST, 2 * ordinary() + 2)) {
-            latest = Optional.of(new Outage(Duration.ofNanos(start), Duration.ofNanos(start + duration)));
-            throttle.outageStarts(duration);
-            // The rest of the test, such as its later episodes, keeps the time that it would have had.
-            addedToLimit += workload == null ? 0 : 2 * duration;
+        if (areAllowed() && duration > ordinary() && start >= delayedUntil) {
+            makeRoom(duration);
         }
         starts.add(start);
         return () -> {
             starts.remove(start);
             longest = Math.max(longest, clock.now() - start);
         };
+    }
+
+    /** Records a steady delay that begins now. An ordinary one lasts at most as long as two other faults. A longer one counts as a long outage. */
+    public void delayBegins(long duration) {
+        if (areAllowed() && duration > 2 * ordinary() && makeRoom(duration)) {
+            delayedUntil = clock.now() + duration;
+        }
+    }
+
+    /** Lets a workload last through a long outage, unless no seed could have chosen one that long. Returns whether it does. */
+    private boolean makeRoom(long duration) {
+        if (duration > Math.max(LONGEST, 2 * ordinary() + 2)) {
+            return false;
+        }
+        latest = Optional.of(new Outage(Duration.ofNanos(clock.now()), Duration.ofNanos(clock.now() + duration)));
+        throttle.outageStarts(duration);
+        // The rest of the test, such as its later episodes, keeps the time that it would have had.
+        addedToLimit += workload == null ? 0 : 2 * duration;
+        return true;
+    }
+
+    /** Raises the time limit by the nanoseconds for which the test has to wait for delayed packets. */
+    public void addToLimit(long nanos) {
+        addedToLimit += nanos;
     }
 
     /** Returns the latest long outage of the current faults. */

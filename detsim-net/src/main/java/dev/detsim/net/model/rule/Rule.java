@@ -86,6 +86,19 @@ public interface Rule {
         }
     }
 
+    /** Each packet takes {@code nanos} longer, but is not delayed beyond the time {@code end}. */
+    record Steady(long nanos, long end) implements Rule {
+        @Override
+        public String name() {
+            return "slow-link";
+        }
+
+        @Override
+        public Verdict judge(Journey packet, Draws draws) {
+            return late(Math.max(0, Math.min(nanos, end - packet.begin())));
+        }
+    }
+
     /** Each packet is late with probability {@code rate}. */
     record Reordering(double rate, Latency more) implements Rule {
         @Override

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 enum Programs {
     MAJORITY_LEASE(MajorityLease::run, "not linearizable"),
     EXPIRED_RESERVATION(ExpiredReservation::run, "duplicate"),
-    CACHE_LEASE(CacheLease::run, "impossible"),
+    CACHE_LEASE(CacheLease::run, "too low"),
     SESSION_LEASE(SessionLease::run, "not linearizable"),
     RENEWED_LEASE(RenewedLease::run, "not linearizable"),
     UNFENCED_WRITER(UnfencedWriter::run, "lost");

@@ -1,0 +1,127 @@
+package dev.detsim.core.world.injection;
+
+import dev.detsim.core.time.TimerEntry;
+import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.vm.SimThread;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Learns the program's timeouts from its timed waits, from the first call of {@code Sim.faults} on.
+ *
+ * <p>A wait counts only if it ends early, which a sleep or the period of a timer does not. Many waits have a random length, or last for the rest
+ * of an earlier timeout. A timeout is therefore a multiple of 10 ms that several waits have had, and more of them than have had all other lengths
+ * up to the next multiple.
+ */
+public final class ProgramTimeouts {
+    private static final long MILLI = 1_000_000;
+    private static final long STEP = 10 * MILLI;
+    /** A wait can be this many nanoseconds shorter than its timeout, because the program has read the clock twice, or has rounded down. */
+    private static final long SLACK = MILLI;
+    /** A longer wait stands for one without a limit. */
+    private static final long LONGEST = 3_600_000 * MILLI;
+    private static final int FEWEST_WAITS = 2;
+
+    /** The waits that have ended early, by their length in steps. */
+    private final Map<Long, Waits> lengths = new TreeMap<>();
+    private final Map<Integer, LatestWait> byThread = new HashMap<>(); // never iterated
+    private boolean isLearning;
+
+    /** The number of waits that are as long as a multiple of the step, and of those between it and the next. */
+    private static final class Waits {
+        int exact;
+        int longer;
+    }
+
+    /** The latest timed wait of a thread. Times are in virtual nanoseconds. */
+    private static final class LatestWait {
+        boolean isIgnored;
+        long length;
+        long deadline = -STEP;
+        /** Null unless the wait has begun, and has yet to be counted. */
+        @Nullable
+        TimerEntry timer;
+        /** Whether the length and the deadline are those of a wait that has yet to begin. */
+        boolean isAnnounced;
+    }
+
+    /** Starts to learn. */
+    public void start() {
+        isLearning = true;
+    }
+
+    /** Declares that the timeouts of a thread are not the program's. */
+    public void ignore(SimThread thread) {
+        latestOf(thread).isIgnored = true;
+    }
+
+    /** Notes the timeout of a wait in the kernel that a thread is about to begin. Its timer is late, so the timer does not show the timeout. */
+    public void announce(SimThread thread, long timeout, long deadline) {
+        if (learnsFrom(thread)) {
+            LatestWait wait = latestOf(thread);
+            count(wait);
+            wait.length = timeout;
+            wait.deadline = deadline;
+            wait.isAnnounced = true;
+        }
+    }
+
+    /** Notes that a thread begins a wait of so many nanoseconds. The timer is canceled if the wait ends early. */
+    public void waitBegins(SimThread thread, long nanos, TimerEntry timer) {
+        if (learnsFrom(thread)) {
+            LatestWait wait = latestOf(thread);
+            count(wait);
+            // A thread that was woken too early waits for the rest of its time.
+            boolean hasSameDeadline = Math.abs(timer.at() - wait.deadline) <= SLACK;
+            wait.timer = wait.isIgnored || (hasSameDeadline && !wait.isAnnounced) ? null : timer;
+            wait.length = hasSameDeadline ? wait.length : nanos;
+            wait.deadline = timer.at();
+            wait.isAnnounced = false;
+        }
+    }
+
+    /** Counts the last wait of a thread, unless a kill has ended it. */
+    public void threadEnded(SimThread thread) {
+        LatestWait wait = byThread.remove(thread.number);
+        if (wait != null && !thread.dead) {
+            count(wait);
+        }
+    }
+
+    /** The test's own thread waits for the program, and only one run of a JVM executes a shared class initializer. */
+    private boolean learnsFrom(SimThread thread) {
+        return isLearning && thread.number != 0 && thread.isObserved() && !thread.dead;
+    }
+
+    private LatestWait latestOf(SimThread thread) {
+        return byThread.computeIfAbsent(thread.number, _ -> new LatestWait());
+    }
+
+    private void count(LatestWait wait) {
+        if (wait.timer != null && wait.timer.isCancelled() && wait.length >= STEP - SLACK && wait.length <= LONGEST) {
+            long steps = (wait.length + SLACK) / STEP;
+            Waits waits = lengths.computeIfAbsent(steps, _ -> new Waits());
+            if (wait.length <= steps * STEP) {
+                waits.exact++;
+            } else {
+                waits.longer++;
+            }
+        }
+        wait.timer = null;
+    }
+
+    /** Returns the timeouts so far in nanoseconds, the shortest first. */
+    public List<Long> known() {
+        return lengths.entrySet().stream()
+                .filter(length -> length.getValue().exact >= Math.max(FEWEST_WAITS, length.getValue().longer + 1))
+                .map(length -> length.getKey() * STEP).toList();
+    }
+
+    /** Adds a counter for each timeout. */
+    public void addTo(Map<String, Long> counters) {
+        known().forEach(nanos -> counters.put(CounterNames.TIMEOUT + nanos / MILLI, 1L));
+    }
+}
