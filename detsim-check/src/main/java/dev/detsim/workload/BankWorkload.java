@@ -61,7 +61,10 @@ public final class BankWorkload extends Workload<BankWorkload.Client, BankOp, Li
         }
         int from = random.nextInt(accounts);
         int to = (from + 1 + random.nextInt(accounts - 1)) % accounts;
-        long amount = 1 + random.nextLong(balance);
+        return transfer(from, to, 1 + random.nextLong(balance)).readBackWith(read());
+    }
+
+    private static Task<Client, BankOp, List<Long>> transfer(int from, int to, long amount) {
         return Task.command(new BankOp.Transfer(from, to, amount), List.of(),
                 client -> client.transfer(from, to, amount));
     }

@@ -3,7 +3,6 @@ package dev.detsim.workload;
 import dev.detsim.Sim;
 import dev.detsim.core.access.WorldAccess;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -24,12 +23,11 @@ final class Client<C extends WorkloadClient, I, O> {
     private final Sim sim;
     private final Tally tally;
     private final Suspects suspects;
-    private final Recorder<I, O> recorder;
-    private final FailedAssertions assertions;
     private final @Nullable Scenario scenario;
     private final long seed;
     private final ClientSymptoms symptoms;
-    private Session<C, I, O> session;
+    private final Sessions<C, I, O> sessions;
+    private final Readers<C, I, O> readers;
     /** The next of the rounds that follow the timetable. */
     private int nextRound;
 
@@ -41,17 +39,20 @@ final class Client<C extends WorkloadClient, I, O> {
         sim = run.sim;
         tally = run.tally;
         suspects = run.suspects;
-        assertions = run.assertions;
+        readers = run.readers;
         scenario = run.scenario;
         seed = run.seed;
         nextRound = options.operations;
-        symptoms = new ClientSymptoms(WorldAccess.of(run.sim), tally);
-        recorder = new Recorder<>(name, run, symptoms);
-        session = newSession();
+        symptoms = new ClientSymptoms(WorldAccess.of(run.sim), tally, true);
+        var recorder = new Recorder<>(name, run, symptoms);
+        sessions = new Sessions<>(name, index, options,
+                () -> new Session<>(() -> run.workload.connector.connect(index), recorder, run.assertions));
     }
 
-    private Session<C, I, O> newSession() {
-        return new Session<>(() -> workload.connector.connect(index), recorder, assertions);
+    /** Returns the open connection, or null. */
+    @Nullable
+    C connection() {
+        return sessions.current().connection();
     }
 
     /** Returns the name by which plans list this client. The names of its operations begin with it. */
@@ -75,7 +76,11 @@ final class Client<C extends WorkloadClient, I, O> {
                 } else {
                     scenario.await(turn, due - now());
                 }
-                tally.add(task, perform(task, number).isSuccess());
+                boolean isSuccess = perform(task, number).isSuccess();
+                tally.add(task, isSuccess);
+                if (isSuccess && task.readBack().isPresent()) {
+                    readers.readBack(this, turn, task.readBack().get());
+                }
             });
             tally.remove(hasRun ? 0 : 1);
         }
@@ -166,7 +171,7 @@ final class Client<C extends WorkloadClient, I, O> {
     }
 
     boolean close() throws InterruptedException {
-        session.close(options.timeout);
+        sessions.close();
         return true;
     }
 
@@ -183,7 +188,7 @@ final class Client<C extends WorkloadClient, I, O> {
     private Session.Result perform(Task<C, I, O> task, String number) throws InterruptedException {
         suspects.starts(name, nameOf(task, number), task.kind());
         symptoms.starts(task);
-        var result = workload.isLocal() ? session.performHere(task) : performInSession(task);
+        var result = workload.isLocal() ? sessions.current().performHere(task) : sessions.perform(task);
         if (result.isSuccess()) {
             suspects.succeeded(name, task.kind());
             symptoms.succeeded();
@@ -197,18 +202,6 @@ final class Client<C extends WorkloadClient, I, O> {
             tally.threw(exception);
         }
         return result;
-    }
-
-    private Session.Result performInSession(Task<C, I, O> task) throws InterruptedException {
-        if (!session.isUsable()) {
-            Callable<Session<C, I, O>> start = () -> newSession().start(name);
-            try {
-                session = options.nodes.isEmpty() ? start.call() : options.nodes.get(index).call(start);
-            } catch (Exception nodeIsDown) {
-                return new Session.Result(false, nodeIsDown);
-            }
-        }
-        return session.perform(task, options.timeout);
     }
 
     private Turn turn(int round) {

@@ -6,11 +6,13 @@ import dev.detsim.core.access.WorldAccess;
 final class ClientSymptoms {
     private final WorldAccess world;
     private final Tally tally;
+    private final boolean isReported;
     private String kind = "";
     private boolean hasSucceeded;
     private int timeouts;
 
-    ClientSymptoms(WorldAccess world, Tally tally) {
+    ClientSymptoms(WorldAccess world, Tally tally, boolean isReported) {
+        this.isReported = isReported;
         this.world = world;
         this.tally = tally;
     }
@@ -31,13 +33,15 @@ final class ClientSymptoms {
 
     /** Reports an exception, unless it only follows the interrupt after a timeout. */
     void threw(Exception exception, boolean hadNoEffect, int timeoutsAtStart) {
-        if (timeouts == timeoutsAtStart) {
+        if (isReported && timeouts == timeoutsAtStart) {
             world.operationThrew(kind, exception, hadNoEffect || !hasSucceeded);
         }
     }
 
     void timedOut(Thread thread) {
         timeouts++;
-        world.operationTimedOut(kind, thread, !tally.hasSuccess());
+        if (isReported) {
+            world.operationTimedOut(kind, thread, !tally.hasSuccess());
+        }
     }
 }

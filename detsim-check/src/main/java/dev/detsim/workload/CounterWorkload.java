@@ -41,8 +41,11 @@ public final class CounterWorkload extends Workload<CounterWorkload.Client, Coun
     @Override
     Task<Client, CounterOp, Long> next(Turn turn) {
         long delta = 1L + turn.random().nextInt(LARGEST_DELTA);
-        return turn.random().nextInt(3) == 0 ? read()
-                : Task.command(new CounterOp.Add(delta), delta, client -> client.add(delta));
+        return turn.random().nextInt(3) == 0 ? read() : add(delta).readBackWith(read());
+    }
+
+    private static Task<Client, CounterOp, Long> add(long delta) {
+        return Task.command(new CounterOp.Add(delta), delta, client -> client.add(delta));
     }
 
     @Override

@@ -91,9 +91,14 @@ public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, Ke
         if (choice < 2) {
             return read(key);
         }
-        if (choice == 2 || !hasCompareAndSet) {
-            return Task.command(new KeyValueOp.Put(key, value), new Reply.Done(), client -> client.put(key, value));
-        }
+        return (choice == 2 || !hasCompareAndSet ? put(key, value) : compareAndSet(key, value)).readBackWith(read(key));
+    }
+
+    private static Task<Client, KeyValueOp, Reply> put(String key, String value) {
+        return Task.command(new KeyValueOp.Put(key, value), new Reply.Done(), client -> client.put(key, value));
+    }
+
+    private static Task<Client, KeyValueOp, Reply> compareAndSet(String key, String value) {
         return new Task<>("cas " + key + " to " + value, (client, recorder) -> {
             String expected = get(client, recorder, key);
             recorder.query(new KeyValueOp.Cas(key, expected, value),

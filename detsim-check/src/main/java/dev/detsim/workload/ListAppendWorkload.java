@@ -85,9 +85,11 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
                     : new Transaction.Append("k" + key, turn.unique() * 10 + steps.size()));
         }
         var transaction = new Transaction(steps);
-        boolean appends = steps.stream().anyMatch(Transaction.Append.class::isInstance);
-        return new Task<>("transaction (" + transaction + ")",
-                appends ? "transaction with appends" : "read-only transaction", task(transaction).body());
+        var readBack = steps.stream().filter(Transaction.Append.class::isInstance).map(Transaction.Step::key).distinct()
+                .<Transaction.Step>map(Transaction.Read::new).toList();
+        var task = new Task<>("transaction (" + transaction + ")",
+                readBack.isEmpty() ? "read-only transaction" : "transaction with appends", task(transaction).body());
+        return readBack.isEmpty() ? task : task.readBackWith(task(new Transaction(readBack)));
     }
 
     /** Reads all lists, in transactions that are no longer than the others, so that the same timeout suits them. */

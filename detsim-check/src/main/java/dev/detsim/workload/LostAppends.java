@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Finds a committed append that a client's last read of a list lacks. Most isolation levels allow that in a history, because the read may be
- * stale. Only the workload knows that its last reads follow the recovery.
+ * stale. Only the workload knows that its last reads follow the recovery. Those of a {@link Reader} do not.
  */
 final class LostAppends {
     /** For each list, the transaction that appends each value. */
@@ -46,7 +46,8 @@ final class LostAppends {
             search.reads.forEach(search::inferCommits);
         }
         var lastReads = new LinkedHashMap<List<String>, Reading>();
-        search.reads.forEach(read -> lastReads.put(List.of(read.reader.operation.client(), read.key), read));
+        search.reads.stream().filter(read -> !Reader.hasPerformed(read.reader.operation))
+                .forEach(read -> lastReads.put(List.of(read.reader.operation.client(), read.key), read));
         return lastReads.values().stream().flatMap(read -> search.firstLoss(read).stream()).limit(1).toList();
     }
 

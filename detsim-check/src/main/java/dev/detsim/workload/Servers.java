@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class Servers<I, O> {
     private final Workload<?, I, O> workload;
     private final Supplier<List<Operation<I, O>>> operations;
-    /** The names of the servers, by the names of the clients; empty if the test has not named any. */
+    /** The names of the servers, by the names of the clients and their readers; empty if the test has not named any. */
     private final Map<String, String> byClient = new LinkedHashMap<>();
 
     Servers(Workload<?, I, O> workload, Supplier<List<Operation<I, O>>> operations) {
@@ -44,9 +44,17 @@ final class Servers<I, O> {
         return workload.options.servers.get(client.index % workload.options.servers.size());
     }
 
+    /** Returns whether the clients with these indexes are known to use the same server. */
+    boolean areSame(int one, int other) {
+        var servers = workload.options.servers;
+        return one == other
+                || (!servers.isEmpty() && servers.get(one % servers.size()).equals(servers.get(other % servers.size())));
+    }
+
     void add(Client<?, I, O> client) {
         if (!workload.options.servers.isEmpty()) {
             byClient.put(client.name, of(client).name());
+            byClient.put(Reader.name(client.index), of(client).name());
         }
     }
 

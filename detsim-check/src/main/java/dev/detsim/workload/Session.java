@@ -48,6 +48,12 @@ final class Session<C extends WorkloadClient, I, O> {
         return !isEnded && thread != null && thread.isAlive();
     }
 
+    /** Returns the open connection, or null. */
+    @Nullable
+    C connection() {
+        return isUsable() ? connection : null;
+    }
+
     /** Has the thread perform a task, and waits for the result. The session ends if the task times out. */
     Result perform(Task<C, I, O> task, Duration timeout) throws InterruptedException {
         var result = new LinkedBlockingQueue<Result>();

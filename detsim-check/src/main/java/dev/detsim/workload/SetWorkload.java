@@ -47,8 +47,11 @@ public final class SetWorkload extends Workload<SetWorkload.Client, SetOp, List<
 
     @Override
     Task<Client, SetOp, List<Long>> next(Turn turn) {
-        return turn.random().nextInt(READS) == 0 ? read()
-                : Task.command(new SetOp.Add(turn.unique()), List.of(), client -> client.add(turn.unique()));
+        return turn.random().nextInt(READS) == 0 ? read() : add(turn.unique()).readBackWith(read());
+    }
+
+    private static Task<Client, SetOp, List<Long>> add(long element) {
+        return Task.command(new SetOp.Add(element), List.of(), client -> client.add(element));
     }
 
     private static Task<Client, SetOp, List<Long>> read() {

@@ -1,16 +1,28 @@
 package dev.detsim.workload;
 
+import java.util.Optional;
+
 /**
  * What a client does in one turn: usually one operation of the history. Shrinking keeps or removes it as a whole.
  *
  * @param text its description
  * @param kind the group of tasks of which one must succeed after the faults
+ * @param readBack reads what it writes; empty if it writes nothing
  */
-record Task<C, I, O>(String text, String kind, Body<C, I, O> body) {
+record Task<C, I, O>(String text, String kind, Body<C, I, O> body, Optional<Task<C, I, O>> readBack) {
+    Task(String text, String kind, Body<C, I, O> body) {
+        this(text, kind, body, Optional.empty());
+    }
+
 
     /** Creates a task whose kind is the first word of its text. */
     Task(String text, Body<C, I, O> body) {
         this(text, text.indexOf(' ') < 0 ? text : text.substring(0, text.indexOf(' ')), body);
+    }
+
+    /** Returns a copy after whose success a {@link Reader} performs {@code read}. */
+    Task<C, I, O> readBackWith(Task<C, I, O> read) {
+        return new Task<>(text, kind, body, Optional.of(read));
     }
 
     /** The code of a task. */

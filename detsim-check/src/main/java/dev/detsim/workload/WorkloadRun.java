@@ -51,6 +51,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
     /** The origin of the random numbers of the turns. */
     final long seed;
     final List<Client<C, I, O>> clients = new ArrayList<>();
+    final Readers<C, I, O> readers = new Readers<>(this);
     private final Options options;
     /** The clients that have not finished the latest phase in time. */
     private List<String> waiting = List.of();
@@ -99,11 +100,11 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         if (minority.isPresent()) {
             sim.operation((options.episode == 0 ? "" : "episode" + options.episode + "/") + "minority failure",
                     () -> afterMinority =
-                            new MinorityPhase<>(this, minority.get()).run(() -> await(turns), nextDeadline));
+                            new MinorityPhase<>(this, minority.get()).run(() -> finishTurns(turns), nextDeadline));
         }
         Supplier<List<String>> broken =
                 options.servers.isEmpty() ? WorldAccess.of(sim).timeOutBrokenConnections() : List::of;
-        await(turns);
+        finishTurns(turns);
         long deadline = nextDeadline.getAsLong();
         var anomalies = recoverAndCheck(deadline);
         if (!options.servers.isEmpty()) {
@@ -138,6 +139,11 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         }
         access.startReading();
         return history;
+    }
+
+    private void finishTurns(List<Part> turns) throws Exception {
+        await(turns);
+        readers.close();
     }
 
     /** The first and the last tenth of the time run at full speed. Either is enough for a system whose timeouts are generous. */
@@ -301,6 +307,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
 
         @Override
         public void run() {
+            WorldAccess.of(sim).drivesWorkload();
             try {
                 isInTime = step.take(client);
             } catch (Exception e) {
