@@ -14,7 +14,12 @@ enum Programs {
     CACHE_LEASE(CacheLease::run, "too low"),
     SESSION_LEASE(SessionLease::run, "not linearizable"),
     RENEWED_LEASE(RenewedLease::run, "not linearizable"),
-    UNFENCED_WRITER(UnfencedWriter::run, "lost");
+    UNFENCED_WRITER(UnfencedWriter::run, "lost"),
+    // The faults were not tuned on the following programs.
+    FOLLOWER_READS(FollowerReads::run, "too low"),
+    PRIMARY_BACKUP(PrimaryBackup::run, "not linearizable"),
+    QUORUM_LEASE(QuorumLease::run, "not linearizable"),
+    FORGOTTEN_REQUEST(ForgottenRequest::run, "too high");
 
     final String failure;
     @SuppressWarnings("ImmutableEnumChecker") // It is a static method.
