@@ -5,6 +5,7 @@ import dev.detsim.Faults;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.schedule.OutageTimes;
 import dev.detsim.core.world.injection.Outages;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -147,12 +148,16 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     }
 
     /** Chooses an outage of any enabled kind, also one that this seed does not use otherwise; empty if the quorum allows none. */
-    Optional<FaultEvent> outage(long at, long duration) {
+    Optional<FaultEvent> outage(long at, OutageTimes.Length length) {
         List<FaultKind> usable = OUTAGES.stream().filter(quorum.possible(wishes.kinds())::contains).toList();
         time = at;
-        return usable.isEmpty() ? Optional.empty()
-                : Optional.of(draw(usable.get(draws.below(usable.size())), duration)).filter(this::keepsQuorum)
-                        .map(fault -> fault.kind() == FaultKind.PAUSE ? beforeWrite(fault, draws) : fault);
+        if (usable.isEmpty()) {
+            return Optional.empty();
+        }
+        FaultEvent outage = draw(usable.get(draws.below(usable.size())), length.nanos());
+        // While a pause waits for a write, its node can reset the timer at which the pause is to end.
+        boolean waitsForWrite = outage.kind() == FaultKind.PAUSE && !length.endsAtTimer();
+        return Optional.of(waitsForWrite ? beforeWrite(outage, draws) : outage).filter(this::keepsQuorum);
     }
 
     /** Usually moves a pause to just before a send or a write, where the node has already checked that it may act. */

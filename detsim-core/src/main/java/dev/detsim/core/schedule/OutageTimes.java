@@ -14,6 +14,10 @@ public final class OutageTimes {
     private final Draws draws;
     private final boolean hasAny;
 
+    /** The duration of an outage, and whether it ends just before or after a timer. */
+    public record Length(long nanos, boolean endsAtTimer) {
+    }
+
     /** Creates the choices of a random stream. */
     public OutageTimes(Draws draws) {
         this.draws = draws;
@@ -31,13 +35,14 @@ public final class OutageTimes {
     }
 
     /** Chooses a duration, given the times until the program's timers expire. Each order of magnitude is equally likely. */
-    public long duration(long least, long most, LongStream timers) {
+    public Length length(long least, long most, LongStream timers) {
         long[] usable = timers.filter(left -> left > least && left < most).toArray();
         if (!draws.chance(SHARE_AT_TIMERS) || usable.length == 0) {
-            return logUniform(least, most);
+            return new Length(logUniform(least, most), false);
         }
         long distance = logUniform(NEAREST_TO_TIMER, FARTHEST_FROM_TIMER);
-        return Math.clamp(usable[draws.below(usable.length)] + (draws.chance(0.5) ? distance : -distance), least, most);
+        long nearTimer = usable[draws.below(usable.length)] + (draws.chance(0.5) ? distance : -distance);
+        return new Length(Math.clamp(nearTimer, least, most), true);
     }
 
     private long logUniform(long least, long most) {

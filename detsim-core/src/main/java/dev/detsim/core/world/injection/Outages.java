@@ -21,7 +21,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -120,11 +119,11 @@ public final class Outages {
     }
 
     /** Returns the duration of a long outage, if one should begin now. Only some seeds have them, unless {@code isForAnySeed}. */
-    public OptionalLong due(boolean isForAnySeed) {
+    public Optional<OutageTimes.Length> due(boolean isForAnySeed) {
         long now = clock.now();
         Workload current = workload;
         if (!(isForAnySeed || times.hasAny()) || now < from || (current != null && now > current.start + current.duration * 2 / 3)) {
-            return OptionalLong.empty();
+            return Optional.empty();
         }
         long deadline = Math.min(limit, TestTimeouts.earliest(threads, current != null && current.thread.number != 0));
         long room = deadline - (current == null ? 0 : current.duration + current.recovery);
@@ -132,7 +131,7 @@ public final class Outages {
         long most = Math.min(Math.max(LONGEST, 2 * least),
                 Math.min((room - (current == null ? now : current.start)) / PARTS_OF_LIMIT,
                         room / PARTS_OF_LIMIT - spent));
-        return most <= least ? OptionalLong.empty() : OptionalLong.of(times.duration(least, most,
+        return most <= least ? Optional.empty() : Optional.of(times.length(least, most,
                 threads.list().stream().filter(thread -> thread.number != 0)
                         .mapToLong(thread -> thread.deadline() - now)));
     }

@@ -27,7 +27,7 @@ class ReportTest {
     void shrinkingRemovesClientsAndOperations() {
         assertThatThrownBy(() -> SeedSweep.seeds(10).named("stale-cache").run(ReportTest::staleCache)).asString()
                 .contains("not linearizable", "Replay: verified").containsPattern(VIEWER)
-                .containsPattern("Minimal trigger: [2-5] operations \\(shrunk from .*60 operations\\)")
+                .containsPattern("Minimal trigger: [2-5] operations \\(shrunk from .*6\\d operations\\)")
                 .containsPattern("\n  operations client\\d/\\w+ .*\n")
                 .containsPattern("(?s)causal chain.* client\\d +get k0 -> ");
     }

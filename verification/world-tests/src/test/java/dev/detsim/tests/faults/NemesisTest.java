@@ -14,6 +14,7 @@ import dev.detsim.core.access.WorldAccess.SlowStatements;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.core.trace.CounterNames;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -108,13 +109,14 @@ class NemesisTest {
     /**
      * A fault takes 0.4 s of quiet and in seven of ten cases its own 0.6 s: 3 s hold about 3.7. A quarter of the seeds has losses of power
      * alone, and a quarter of the rest has late packets alone. In the others all kinds are alike, so each has its share of them, but for those
-     * that the quorum forbids and for the luck of a hundred subsets of kinds.
+     * that the quorum forbids and for the luck of the subsets of kinds. Seeds with steady delays have their own test.
      */
     @Test
     void kindsAreDrawnAsOftenAsOneAnother() {
-        List<RunResult> runs = sweep(100, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(QUORUM));
+        List<RunResult> runs = sweep(200, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(QUORUM)).stream()
+                .filter(run -> run.counters().getOrDefault(CounterNames.LONGEST_DELAY, 0L) == 0).toList();
         long all = Stream.of(FaultKind.values()).mapToLong(kind -> timed(runs, kind)).sum();
-        assertThat(all).isBetween(300L, 460L);
+        assertThat((double) all / runs.size()).isBetween(3.0, 4.6);
         for (FaultKind kind : APPLICABLE) {
             long drawn = timed(runs, kind);
             long least =
@@ -226,10 +228,10 @@ class NemesisTest {
         return nodes;
     }
 
-    /** Returns the number of timed faults of each kind, for each of ten seeds. */
+    /** Returns the number of timed faults of each kind, for each of ten seeds. Steady delays are off, because they depend on the traffic. */
     private static List<SortedMap<String, Long>> drawnFor(Cluster cluster) {
         return IntStream.range(0, 10).mapToObj(seed -> drawn(Simulator.seed(seed).delays(Delays.NONE).run(sim -> {
-            sim.faults(Faults.swarm().quorum(QUORUM).pace(Duration.ofMillis(20), Duration.ofMillis(50)),
+            sim.faults(Faults.swarm().without(FaultKind.SLOW_LINK).quorum(QUORUM).pace(Duration.ofMillis(20), Duration.ofMillis(50)),
                     cluster.start(sim));
             Thread.sleep(FAULTY.dividedBy(3));
         }))).toList();

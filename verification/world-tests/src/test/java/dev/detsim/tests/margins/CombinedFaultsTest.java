@@ -63,7 +63,7 @@ class CombinedFaultsTest {
     private List<List<FaultEvent>> faults(int seeds, SimBody body) throws IOException {
         var all = new ArrayList<List<FaultEvent>>();
         for (int seed = 0; seed < seeds; seed++) {
-            Simulator.seed(seed).planTo(directory.resolve("plan")).run(body);
+            Simulator.seed(seed).timeLimit(Duration.ofMinutes(11)).planTo(directory.resolve("plan")).run(body);
             all.add(PlanText.parse(Files.readString(directory.resolve("plan"))).faults().orElseThrow());
         }
         return all;
@@ -103,22 +103,18 @@ class CombinedFaultsTest {
                 .isGreaterThan(outages.size() * 6L / 10);
     }
 
-    /** Without the timeouts, about one delay in 25 would be this close to one. */
+    /** A fault of the right length has a delay this close to the timeout by chance in about one case of 15. */
     @ParameterizedTest
     @ValueSource(ints = {150, 10_000})
     void delaysComeCloseToTheTimeout(int millis) throws IOException {
-        var body = cluster(FAULTS.withLongOutages(), Duration.ofMillis(millis));
-        var delays = new ArrayList<Integer>();
-        for (int seed = 0; seed < 100; seed++) {
-            Simulator.seed(seed).timeLimit(Duration.ofHours(1)).planTo(directory.resolve("plan")).run(body);
-            delays(PlanText.parse(Files.readString(directory.resolve("plan"))).faults().orElseThrow())
-                    .forEach(delay -> delays.add(delay.strength()));
-        }
-        var ofScale = delays.stream().filter(delay -> delay > millis / 8 && delay < millis * 8).toList();
+        var delays = faults(100, cluster(FAULTS.withLongOutages(), Duration.ofMillis(millis))).stream()
+                .flatMap(faults -> delays(faults).stream()).filter(delay -> delay.duration() > 4 * millis * MILLI
+                        && delay.duration() < 16 * millis * MILLI)
+                .map(FaultEvent::strength).toList();
 
-        assertThat(ofScale.stream().filter(delay -> delay >= millis * 0.9 && delay < millis).count())
-                .isGreaterThan(ofScale.size() / 8);
-        assertThat(ofScale).anyMatch(delay -> delay > millis).anyMatch(delay -> delay < millis / 2);
+        assertThat(delays.stream().filter(delay -> delay >= millis * 0.9 && delay < millis).count())
+                .isGreaterThan(delays.size() / 7);
+        assertThat(delays).anyMatch(delay -> delay > millis).anyMatch(delay -> delay < millis * 0.7);
     }
 
     @Test

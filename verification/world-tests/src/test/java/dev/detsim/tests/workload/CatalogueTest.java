@@ -145,7 +145,7 @@ class CatalogueTest {
         assertThat(failure).get().asString().containsPattern(switch (cell.behavior) {
             case STAYS_READ_ONLY, HANGS -> "too few operations succeeded";
             case FAILS_ASSERTION -> "own check";
-            default -> "(?s)^java.lang.AssertionError: [\\w -]+: .*client\\d";
+            default -> "(?s)^java.lang.AssertionError: [\\w -]+: .*(client|reader)\\d";
         });
     }
 
