@@ -10,7 +10,10 @@ public enum FaultKind {
     PARTITION,
     /** What one target sends does not arrive; what is sent to it does. */
     PARTITION_ONE_WAY,
-    /** A link between two targets is slow. */
+    /**
+     * A link between two targets is slow. In some seeds, all packets to or from one target are instead delayed by a time near one of the
+     * program's timeouts, and that target is then partitioned or paused.
+     */
     SLOW_LINK,
     /** Packets are lost, and datagrams arrive twice. */
     LOSS,

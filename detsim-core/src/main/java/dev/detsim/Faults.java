@@ -8,7 +8,7 @@ import java.util.Set;
 
 /**
  * The wishes for a nemesis: which kinds of fault, how often, for how long. Which fault strikes which node, and when, is
- * drawn from the seed before the first one strikes.
+ * drawn from the seed. In some seeds, {@link FaultKind#SLOW_LINK} also depends on the program's timeouts and traffic.
  *
  * @param kinds     the kinds that may be drawn; a seed uses a random subset (swarm testing, Groce et al. 2012)
  * @param meanQuiet mean of the quiet window between the end of a fault and the next one
@@ -106,7 +106,7 @@ public record Faults(Set<FaultKind> kinds, Duration meanQuiet, Duration meanFaul
     }
 
     /**
-     * Returns a copy under which half of the seeds also have partitions, pauses and downtimes of up to ten minutes, so that sessions and leases
+     * Returns a copy under which at least half of the seeds also have partitions, pauses and downtimes of up to ten minutes, so that sessions and leases
      * expire. They take at most a third of the test's time limit. A workload has them by default, unless its duration or the {@link #pace} is set.
      */
     public Faults withLongOutages() {

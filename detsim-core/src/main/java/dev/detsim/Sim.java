@@ -88,7 +88,8 @@ public interface Sim {
 
     /**
      * Ends the faults that are drawn, and all of the network: nodes that the nemesis killed start again, and paused ones go on. What the
-     * test killed by hand stays dead, and a disk that it broke stays broken.
+     * test killed by hand stays dead, and a disk that it broke stays broken. If a random fault has delayed all packets to or from a node,
+     * this method waits until they have arrived.
      */
     void heal();
 

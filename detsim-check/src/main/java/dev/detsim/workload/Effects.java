@@ -68,7 +68,8 @@ final class Effects {
             Function<Operation<I, O>, String> group) {
         var results = new TreeMap<String, List<O>>();
         for (var operation : history.operations()) {
-            if (kind.isInstance(operation.input()) && !Reader.hasPerformed(operation) && operation.outcome() instanceof Outcome.Returned<O> returned) {
+            if (kind.isInstance(operation.input()) && !Reader.hasPerformed(operation)
+                    && operation.outcome() instanceof Outcome.Returned<O> returned) {
                 results.computeIfAbsent(group.apply(operation), key -> new ArrayList<>()).add(returned.output());
             }
         }

@@ -85,8 +85,8 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
                     : new Transaction.Append("k" + key, turn.unique() * 10 + steps.size()));
         }
         var transaction = new Transaction(steps);
-        var readBack = steps.stream().filter(Transaction.Append.class::isInstance).map(Transaction.Step::key).distinct()
-                .<Transaction.Step>map(Transaction.Read::new).toList();
+        var readBack = steps.stream().filter(Transaction.Append.class::isInstance).map(Transaction.Step::key)
+                .distinct().<Transaction.Step>map(Transaction.Read::new).toList();
         var task = new Task<>("transaction (" + transaction + ")",
                 readBack.isEmpty() ? "read-only transaction" : "transaction with appends", task(transaction).body());
         return readBack.isEmpty() ? task : task.readBackWith(task(new Transaction(readBack)));

@@ -57,7 +57,8 @@ final class Reader<C extends WorkloadClient, I, O> {
 
     /** Returns whether it can take a task. Its first connection has to be compared with that of its client. */
     boolean isAvailable() {
-        return connections == Connections.SEPARATE || (connections == Connections.UNKNOWN && client.connection() != null);
+        return connections == Connections.SEPARATE
+                || (connections == Connections.UNKNOWN && client.connection() != null);
     }
 
     /** Performs a task soon, in place of any that has not begun. */
@@ -89,7 +90,7 @@ final class Reader<C extends WorkloadClient, I, O> {
             throw new IllegalStateException("the reader has no connection of its own");
         }
         C own = run.workload.connector.connect(client.index);
-        if (own != null && own == ofClient) {
+        if (ofClient != null && own == ofClient) {
             connections = Connections.SHARED;
             throw new IllegalStateException("the reader has no connection of its own");
         }

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 
 /** The {@link Reader}s of a run, one beside each client. */
 final class Readers<C extends WorkloadClient, I, O> {
-    /** While all nodes can reach each other, one write in so many is read back. Reading all of them made seeds of Raft 30% longer. */
+    /** While all nodes can reach each other, one write in so many is read back. Reading all of them adds 30% to the steps of the Raft sample. */
     private static final int WRITES_PER_READ = 8;
 
     private final WorkloadRun<C, I, O> run;

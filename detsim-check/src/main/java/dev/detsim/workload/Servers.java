@@ -48,7 +48,8 @@ final class Servers<I, O> {
     boolean areSame(int one, int other) {
         var servers = workload.options.servers;
         return one == other
-                || (!servers.isEmpty() && servers.get(one % servers.size()).equals(servers.get(other % servers.size())));
+                || (!servers.isEmpty()
+                        && servers.get(one % servers.size()).equals(servers.get(other % servers.size())));
     }
 
     void add(Client<?, I, O> client) {

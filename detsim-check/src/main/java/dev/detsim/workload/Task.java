@@ -14,7 +14,6 @@ record Task<C, I, O>(String text, String kind, Body<C, I, O> body, Optional<Task
         this(text, kind, body, Optional.empty());
     }
 
-
     /** Creates a task whose kind is the first word of its text. */
     Task(String text, Body<C, I, O> body) {
         this(text, text.indexOf(' ') < 0 ? text : text.substring(0, text.indexOf(' ')), body);

@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  *
  * <p>{@link #run} takes these steps:
  * <ol>
- * <li>Each client performs operations that the seed chooses, spread over the {@link #duration}.
+ * <li>Each client performs operations that the seed chooses, spread over the {@link #duration}. Other connections read some of the writes back.
  * <li>{@link Sim#heal} ends the faults.
  * <li>The clients continue until the system has {@linkplain #recovery recovered}.
  * <li>Each client does the workload's final reads. While something seems lost, they are repeated until the time for recovery is over.
@@ -181,7 +181,7 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
     }
 
     /**
-     * Sets the virtual time over which the operations are spread, and after which the faults end. By default it is 10 s, and in half of the
+     * Sets the virtual time over which the operations are spread, and after which the faults end. By default it is 10 s, and in at least half of the
      * seeds the workload also continues through a {@linkplain dev.detsim.Faults#withLongOutages long outage}.
      *
      * @param duration the time

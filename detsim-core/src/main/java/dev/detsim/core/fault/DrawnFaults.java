@@ -38,7 +38,8 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
     /** The kinds of long outage. Partitions and pauses are more likely, because their nodes come back with outdated beliefs. */
     private static final List<FaultKind> OUTAGES =
             List.of(FaultKind.PARTITION, FaultKind.PARTITION, FaultKind.PARTITION,
-                    FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PARTITION_ONE_WAY, FaultKind.BRIDGE,
+                    FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PAUSE, FaultKind.PARTITION_ONE_WAY,
+                    FaultKind.BRIDGE,
                     FaultKind.MAJORITIES_RING, FaultKind.KILL, FaultKind.POWER_OFF);
     /** The share of the long pauses that wait for a send or a write, and the most of those that they wait for. */
     private static final double PAUSES_BEFORE_WRITES = 0.75;
@@ -162,7 +163,8 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
 
     /** Usually moves a pause to just before a send or a write, where the node has already checked that it may act. */
     static FaultEvent beforeWrite(FaultEvent pause, Draws draws) {
-        return draws.chance(PAUSES_BEFORE_WRITES) ? pause.before(FaultEvent.Counting.WRITE, 1 + draws.below(MOST_WRITES))
+        return draws.chance(PAUSES_BEFORE_WRITES)
+                ? pause.before(FaultEvent.Counting.WRITE, 1 + draws.below(MOST_WRITES))
                 : pause;
     }
 

@@ -89,7 +89,8 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy of another kind. */
     public FaultEvent as(FaultKind other) {
-        return new FaultEvent(other, at, duration, targets, strength, effect, place, counting, Optional.empty(), Optional.empty());
+        return new FaultEvent(other, at, duration, targets, strength, effect, place, counting, Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns a copy with another strength. */
@@ -122,12 +123,14 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy with another time, in nanoseconds, if it has one. */
     public FaultEvent movedTo(long time) {
-        return isTimed() ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall, steady)
+        return isTimed()
+                ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall, steady)
                 : this;
     }
     /** One that strikes at its time, or at an effect after it. */
     public FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength, int effect) {
-        this(kind, at, duration, targets, strength, effect, Optional.empty(), Counting.EFFECT, Optional.empty(), Optional.empty());
+        this(kind, at, duration, targets, strength, effect, Optional.empty(), Counting.EFFECT, Optional.empty(),
+                Optional.empty());
     }
 
     /** One that strikes at its time. */
@@ -142,7 +145,8 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** The same at a place of the program, from which on it lasts so long, in nanoseconds. */
     public FaultEvent before(Place where, long lasts) {
-        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall, steady);
+        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall,
+                steady);
     }
 
     @Override

@@ -78,7 +78,8 @@ final class FaultReader {
         long duration = PlanReader.nanos(m.group("lasts"));
         var unplaced = new FaultEvent(kind, 0, duration, targets, strength, 0, Optional.empty(),
                 FaultEvent.Counting.EFFECT, ofCall,
-                isSteady ? Optional.of(constant(FaultEvent.Direction.class, steady.group("direction"))) : Optional.empty());
+                isSteady ? Optional.of(constant(FaultEvent.Direction.class, steady.group("direction")))
+                        : Optional.empty());
         if (m.group("operation") != null) {
             check(kind, targets, 1, 1, "one node, whose operations are counted");
             return unplaced.before(FaultEvent.Counting.OPERATION,

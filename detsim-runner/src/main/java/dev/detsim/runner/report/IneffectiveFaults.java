@@ -103,7 +103,8 @@ public final class IneffectiveFaults {
         }
         String work = kind.startsWith(DISK) ? CounterNames.DISK_WRITES
                 : kind.equals(BANDWIDTH) ? CounterNames.NETWORK_BYTES
-                : kind.startsWith(RESET) || kind.equals(SILENT) ? CounterNames.CONNECTIONS : CounterNames.PACKETS;
+                        : kind.startsWith(RESET) || kind.equals(SILENT) ? CounterNames.CONNECTIONS
+                                : CounterNames.PACKETS;
         return ALONE.contains(kind) || total(tally, work) > 0;
     }
 

@@ -38,7 +38,9 @@ public final class Omissions {
                         .formatted(Figures.count(seeds.total())));
         var down = mostDownIn(tally.counters().keySet(), name -> requireNonNull(tally.counters().get(name)).most());
         down.remove(1); // A single target is no cluster.
-        return Stream.of(outage.stream(), TimeoutLines.longestDelay(tally).stream(), mostDown(down), coarse.stream(), lines(counters).stream())
+        return Stream
+                .of(outage.stream(), TimeoutLines.longestDelay(tally).stream(), mostDown(down), coarse.stream(),
+                        lines(counters).stream())
                 .flatMap(part -> part);
     }
 

@@ -36,7 +36,8 @@ final class TimeoutLines {
         return Optional.of("longest steady delay: " + (longest.most() == 0 ? "none" : text(longest.most()))
                 + ". Timeouts of the program: " + (timeouts.isEmpty() ? "none seen"
                         : timeouts.stream().skip(unnamed).map(TimeoutLines::text)
-                                .collect(Collectors.joining(", ", "", unnamed == 0 ? "" : " and " + unnamed + " shorter"))));
+                                .collect(Collectors.joining(", ", "",
+                                        unnamed == 0 ? "" : " and " + unnamed + " shorter"))));
     }
 
     /** Returns the line that follows a steady delay in a minimal trigger, after a line break. It is empty for any other fault. */

@@ -36,6 +36,7 @@ class TimeoutLinesTest {
 
     @Test
     void otherFaultsHaveNoNote() {
-        assertThat(TimeoutLines.note(new FaultEvent(FaultKind.SLOW_LINK, 0, 1, List.of("n1"), 100), COUNTERS)).isEmpty();
+        assertThat(TimeoutLines.note(new FaultEvent(FaultKind.SLOW_LINK, 0, 1, List.of("n1"), 100), COUNTERS))
+                .isEmpty();
     }
 }

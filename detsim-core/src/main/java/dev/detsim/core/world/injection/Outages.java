@@ -122,7 +122,8 @@ public final class Outages {
     public Optional<OutageTimes.Length> due(boolean isForAnySeed) {
         long now = clock.now();
         Workload current = workload;
-        if (!(isForAnySeed || times.hasAny()) || now < from || (current != null && now > current.start + current.duration * 2 / 3)) {
+        if (!(isForAnySeed || times.hasAny()) || now < from
+                || (current != null && now > current.start + current.duration * 2 / 3)) {
             return Optional.empty();
         }
         long deadline = Math.min(limit, TestTimeouts.earliest(threads, current != null && current.thread.number != 0));

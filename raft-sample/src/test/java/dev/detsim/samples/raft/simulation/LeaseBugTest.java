@@ -87,7 +87,8 @@ class LeaseBugTest {
         sim.faults(Faults.swarm(), cluster.nodes());
         new KeyValueWorkload(client -> new KeyValueClient(
                 new RaftClient(List.of(requireNonNull(cluster.endpoints().get(client + 1))), TIMING)))
-                .servers(cluster.nodes()).operations(200).duration(Duration.ofSeconds(5)).recovery(Duration.ofSeconds(5))
+                .servers(cluster.nodes()).operations(200).duration(Duration.ofSeconds(5))
+                .recovery(Duration.ofSeconds(5))
                 .neverHappened(RaftClientException.NotApplied.class::isInstance).run(sim);
     }
 }

@@ -83,7 +83,8 @@ class SteadyDelaySweepTest {
     void aFailureShrinksToItsTwoFaultsAndItsPlanFailsAgain(@TempDir Path directory) throws Exception {
         Path plan = directory.resolve("lease.plan");
 
-        assertThat(Outcome.of(Programs.class, "countsFromTheReply", "explain", "1m", "planTo", plan.toString()).failed())
+        assertThat(
+                Outcome.of(Programs.class, "countsFromTheReply", "explain", "1m", "planTo", plan.toString()).failed())
                 .containsPattern("""
                         Minimal trigger: 2 faults.*
                           at .*: packets (to holder|from grantor) are delayed by [56]\\d\\d ms for .*

@@ -231,7 +231,9 @@ class NemesisTest {
     /** Returns the number of timed faults of each kind, for each of ten seeds. Steady delays are off, because they depend on the traffic. */
     private static List<SortedMap<String, Long>> drawnFor(Cluster cluster) {
         return IntStream.range(0, 10).mapToObj(seed -> drawn(Simulator.seed(seed).delays(Delays.NONE).run(sim -> {
-            sim.faults(Faults.swarm().without(FaultKind.SLOW_LINK).quorum(QUORUM).pace(Duration.ofMillis(20), Duration.ofMillis(50)),
+            sim.faults(
+                    Faults.swarm().without(FaultKind.SLOW_LINK).quorum(QUORUM).pace(Duration.ofMillis(20),
+                            Duration.ofMillis(50)),
                     cluster.start(sim));
             Thread.sleep(FAULTY.dividedBy(3));
         }))).toList();

@@ -91,8 +91,9 @@ class CombinedFaultsTest {
         seeds.forEach(faults -> delays(faults).forEach(delay -> {
             assertThat(during(delay, faults)).hasSizeLessThan(2).allMatch(
                     outage -> outage.targets().equals(delay.targets()) && outage.end() == delay.end());
-            assertThat(faults).noneMatch(other -> other.disables() && other.at() < delay.at() && other.end() > delay.at()
-                    && other.isTimed());
+            assertThat(faults)
+                    .noneMatch(other -> other.disables() && other.at() < delay.at() && other.end() > delay.at()
+                            && other.isTimed());
             outages.addAll(during(delay, faults));
         }));
 

@@ -32,7 +32,8 @@ class SteadyDelayTest {
     private final LinkedBlockingQueue<Long> arrivals = new LinkedBlockingQueue<>();
 
     private static void run(String fault, SimBody body) {
-        var plan = PlanText.parse("format 9\nseed 1\ntime-limit 20s\ndelays none\nfaults listed\nfault " + fault + "\n");
+        var plan =
+                PlanText.parse("format 9\nseed 1\ntime-limit 20s\ndelays none\nfaults listed\nfault " + fault + "\n");
         assertThat(plan.faults().orElseThrow().getFirst().line()).isEqualTo("fault " + fault);
         assertThat(Worlds.run(RunOptions.of(plan), body).failure()).isEmpty();
     }
@@ -59,7 +60,8 @@ class SteadyDelayTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"inbound, 1, 0, 300", "inbound, 0, 1, 0", "outbound, 0, 1, 300", "outbound, 1, 0, 0", "inbound, 2, 0, 0",
+    @CsvSource({"inbound, 1, 0, 300", "inbound, 0, 1, 0", "outbound, 0, 1, 300", "outbound, 1, 0, 0",
+        "inbound, 2, 0, 0",
         "outbound, 0, 2, 0"})
     void delaysOneDirectionBetweenTargets(String direction, int from, int to, long millis) {
         run("slow-link n1 at 1s for 5s by 300ms " + direction, sim -> {

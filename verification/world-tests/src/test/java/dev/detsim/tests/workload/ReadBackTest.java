@@ -109,14 +109,16 @@ class ReadBackTest {
                     }
                 };
 
-        assertThatThrownBy(() -> run(sim -> partitioned(new KeyValueWorkload(connector).servers(sim.nodes("n", 3)), sim)))
+        assertThatThrownBy(
+                () -> run(sim -> partitioned(new KeyValueWorkload(connector).servers(sim.nodes("n", 3)), sim)))
                 .hasStackTraceContaining("not linearizable").hasStackTraceContaining("reader2 uses n2");
     }
 
     @Test
     void needsAnotherServer() {
         run(sim -> assertThat(inputs(
-                partitioned(new KeyValueWorkload(_ -> new Connection()).servers(List.of(sim.node("n"))), sim), "reader"))
+                partitioned(new KeyValueWorkload(_ -> new Connection()).servers(List.of(sim.node("n"))), sim),
+                "reader"))
                 .isEmpty());
     }
 
