@@ -120,7 +120,7 @@ final class CombinedFaults {
         List<Long> near = timeouts.known().stream().map(timeout -> (long) (timeout * factor))
                 .filter(delay -> delay >= least && delay <= most).toList();
         return !near.isEmpty() && draws.chance(SHARE_AT_TIMEOUTS) ? near.get(draws.below(near.size()))
-                : (long) logUniform(least, most);
+                : (long) logUniform((double) least, (double) most);
     }
 
     private long lead(long delay) {

@@ -109,8 +109,8 @@ class CombinedFaultsTest {
     @ValueSource(ints = {150, 10_000})
     void delaysComeCloseToTheTimeout(int millis) throws IOException {
         var delays = faults(100, cluster(FAULTS.withLongOutages(), Duration.ofMillis(millis))).stream()
-                .flatMap(faults -> delays(faults).stream()).filter(delay -> delay.duration() > 4 * millis * MILLI
-                        && delay.duration() < 16 * millis * MILLI)
+                .flatMap(faults -> delays(faults).stream()).filter(delay -> delay.duration() > 4 * MILLI * millis
+                        && delay.duration() < 16 * MILLI * millis)
                 .map(FaultEvent::strength).toList();
 
         assertThat(delays.stream().filter(delay -> delay >= millis * 0.9 && delay < millis).count())
