@@ -20,7 +20,7 @@ class MarginBugsTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @EnumSource(names = {"MAJORITY_LEASE", "CACHE_LEASE", "RENEWED_LEASE"})
+    @EnumSource(names = {"MAJORITY_LEASE", "SESSION_LEASE", "FORGOTTEN_REQUEST"})
     void findsABugOfEachTimeScale(Programs program) {
         assertThat(program.failures(SEEDS, true).findFirst()).hasValueSatisfying(
                 run -> assertThat(run.failure().orElseThrow()).hasMessageContaining(program.failure));

@@ -1,5 +1,7 @@
 package dev.detsim.tests.margins;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.Faults;
 import dev.detsim.Mailbox;
 import dev.detsim.Node;
@@ -70,7 +72,7 @@ final class UnfencedWriter {
         Mailbox mailbox = sim.network().mailbox();
         while (true) {
             var request = mailbox.receive(Record.class);
-            Stored stored = disk.get();
+            Stored stored = requireNonNull(disk.get());
             if (request.message() instanceof Save(List<Long> elements, long version)) {
                 boolean isAccepted = version == stored.version || (hasBug && !request.from().equals(stored.writer));
                 if (isAccepted) {
