@@ -1,6 +1,6 @@
 // The overview: the whole run from left to right, or a part of it, in the order of its events. The more events a pixel has, the darker it
 // is; where there is room, packets and hold-ups are lines.
-const LABELS = 74, AXIS = 13, LANES = 40, MOST_LINES = 400
+const LABELS = 74, AXIS = 13, NAMED_LANE = 9, MOST_NAMED = 12, MOST_LINES = 400
 
 class Overview {
   constructor(canvas, run) {
@@ -37,7 +37,7 @@ class Overview {
 
   /** Sets the nodes that get lanes. The height depends only on the run, so that a filter does not move the list. */
   arrange(nodes) {
-    const height = Math.min(LANES, 12 * this.run.nodes.length)
+    const height = Math.min(MOST_NAMED, this.run.nodes.length) * NAMED_LANE + 4
     this.nodes = nodes
     this.lane = Math.min(15, height / Math.max(1, nodes.length))
     this.faults = Math.min(4, this.run.bars) * 4 + 1
@@ -79,7 +79,7 @@ class Overview {
     for (const [node, top] of y) {
       this.box('line', this.from, this.to, top + lane - 1, .5)
       this.pen.fillStyle = this.colour('ink')
-      if (lane >= 8) this.pen.fillText(visible(node), 8, top + lane / 2, LABELS - 12)
+      if (lane >= NAMED_LANE) this.pen.fillText(visible(node), 8, top + lane / 2, LABELS - 12)
     }
   }
 
