@@ -159,7 +159,7 @@ final class StatePrograms {
     }
 
     static void saveWithLockAndSignals(Lock lock, Path file) throws IOException {
-        lock.lock();
+        acquire(lock);
         var signals = new Semaphore(300);
         while (signals.availablePermits() > 0) {
             signals.acquireUninterruptibly();
