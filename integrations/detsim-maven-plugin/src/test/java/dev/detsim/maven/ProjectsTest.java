@@ -53,9 +53,11 @@ class ProjectsTest {
     void theSearchOfErrorHandlingFindsATransactionThatStaysOpen() throws IOException, InterruptedException {
         assertThat(builds.maven(builds.project("containers"), GOAL + "test", "-Dtest=SalesTest",
                 "-Ddetsim.enumerate=error-handling",
-                "-Ddetsim.seeds=1", "-Ddetsim.explain=0", "-Ddetsim.races=off")).contains("1 failure and 2 notices",
+                "-Ddetsim.seeds=1", "-Ddetsim.explain=0", "-Ddetsim.races=off")).contains("1 failure and 4 notices",
                         "Sales.sell(Sales.java:10): an operation stays half done",
                         "Sales.sell(Sales.java:11): a write or a request is done twice",
+                        "Sales.sell(Sales.java:10): a call never returns after a peer's silence",
+                        "Sales.sell(Sales.java:12): a call never returns after a peer's silence",
                         "place:   Sales.sell(Sales.java:9)", "the JDBC connection of a transaction is never closed",
                         "BUILD FAILURE");
     }

@@ -81,6 +81,11 @@ final class LeakOracle {
         var closed = tests.closed(isUsual, error.testCall.orElse(0L));
         var held = tests.held(error);
         var reachability = new Reachability(threads);
+        // A pool and a thread-local variable still refer to the transaction that a failed call has left, but neither will end it.
+        var abandoned = new ArrayList<>(lost.stream().filter(
+                resource -> resource.isInTransaction() && isOfFailedCall(resource, error) && error.hasLeftMainCode())
+                .toList());
+        abandoned.removeAll(reachability.outsideOfPools(held, abandoned));
         // A test that leaves some resources in any case has not closed its objects.
         var keptKinds = lost.stream().map(resource -> resource.kind).distinct()
                 .filter(kind -> !kind.isHold() && !kind.isOftenKept() && Resources.usualCount(kind, isUsual) > 0)
@@ -96,6 +101,8 @@ final class LeakOracle {
         long lastClosing = tests.lastClosingCall(isUsual, error.testCall.orElse(0L));
         lost.removeIf(resource -> others.contains(resource)
                 && (!ofClosed.contains(resource) || resource.sequence >= lastClosing));
+        lost.removeAll(abandoned);
+        lost.addAll(abandoned);
         // If only some of them are too many, those from an unusual place are the ones.
         var unusual = lost.stream().filter(resource -> !isUsual.test(resource.key()) || isOfFailedCall(resource, error))
                 .toList();

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import javax.sql.DataSource;
 
 /** Tells what the program can still reach through its fields. Use it in real mode. */
 @SuppressWarnings("ReferenceEquality")
@@ -44,14 +45,28 @@ record Reachability(Threads threads) {
         return found;
     }
 
+    /** Returns those of some resources that the held objects and the static fields lead to, but not through a thread or a {@code DataSource}. */
+    List<Resource> outsideOfPools(List<Object> held, List<Resource> resources) {
+        var found = new ArrayList<Resource>();
+        var walk = walkFor(resources, object -> object instanceof DataSource || object instanceof Thread, found);
+        held.forEach(walk::from);
+        threads.list().stream().map(thread -> thread.process.statics()).distinct().forEach(walk::fromStatics);
+        return found;
+    }
+
     private static DetsimHeapWalk walkFor(List<Resource> resources, List<Object> closed, List<Resource> found) {
         Map<Class<?>, List<Object>> barriers = new HashMap<>(); // never iterated
         closed.forEach(object -> barriers.computeIfAbsent(object.getClass(), _ -> new ArrayList<>()).add(object));
+        return walkFor(resources,
+                object -> barriers.getOrDefault(object.getClass(), List.of()).stream().anyMatch(each -> each == object),
+                found);
+    }
+
+    private static DetsimHeapWalk walkFor(List<Resource> resources, Predicate<Object> isBarrier, List<Resource> found) {
         var left = new ArrayList<>(resources);
         var types = resources.stream().flatMap(Resource::types).distinct().toList();
         return new DetsimHeapWalk(object -> {
-            if (left.isEmpty()
-                    || barriers.getOrDefault(object.getClass(), List.of()).stream().anyMatch(each -> each == object)) {
+            if (left.isEmpty() || isBarrier.test(object)) {
                 return false;
             }
             if (types.stream().anyMatch(type -> type.isInstance(object))) {

@@ -63,11 +63,14 @@ final class Resource {
         };
     }
 
+    boolean isInTransaction() {
+        return name instanceof JdbcConnections.Handle handle && handle.state == JdbcConnections.State.IN_TRANSACTION;
+    }
+
     /** Returns what it is, for a report. */
     String text() {
         return switch (name) {
-            case JdbcConnections.Handle handle when handle.state == JdbcConnections.State.IN_TRANSACTION ->
-                what + " of a transaction";
+            case JdbcConnections.Handle _ when isInTransaction() -> what + " of a transaction";
             case SimThread started -> what + " [" + started.name() + "]";
             default -> what;
         };
