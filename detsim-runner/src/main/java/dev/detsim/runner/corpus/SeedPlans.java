@@ -1,5 +1,6 @@
 package dev.detsim.runner.corpus;
 
+import dev.detsim.SymptomError;
 import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Explanation;
@@ -24,7 +25,9 @@ public final class SeedPlans {
     public static void save(Trial trial, Occurrence finding, Explanation explanation, String unshrunk) {
         var run = explanation.first();
         var file = file(trial, run.seed(), explanation.test())
-                .filter(_ -> finding.origin() instanceof Occurrence.Seed && run.steps() > 0);
+                .filter(_ -> finding.origin() instanceof Occurrence.Seed && run.steps() > 0)
+                // Such a failure needs an option, which the plan would force on a replay that has not asked for it.
+                .filter(_ -> run.failure().filter(SymptomError.class::isInstance).isEmpty());
         try {
             if (file.isPresent() && !(trial.settings().mode().isReplay() && KeptPlan.states(file.get(), run))) {
                 Files.writeString(file.get(), KeptPlan.text(trial, explanation, unshrunk));
