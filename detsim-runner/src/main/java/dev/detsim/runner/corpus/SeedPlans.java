@@ -1,6 +1,8 @@
 package dev.detsim.runner.corpus;
 
-import dev.detsim.SymptomError;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.PlanSettings.Option;
+import dev.detsim.core.plan.PlanText;
 import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Explanation;
@@ -25,9 +27,7 @@ public final class SeedPlans {
     public static void save(Trial trial, Occurrence finding, Explanation explanation, String unshrunk) {
         var run = explanation.first();
         var file = file(trial, run.seed(), explanation.test())
-                .filter(_ -> finding.origin() instanceof Occurrence.Seed && run.steps() > 0)
-                // Such a failure needs an option, which the plan would force on a replay that has not asked for it.
-                .filter(_ -> run.failure().filter(SymptomError.class::isInstance).isEmpty());
+                .filter(_ -> finding.origin() instanceof Occurrence.Seed && run.steps() > 0);
         try {
             if (file.isPresent() && !(trial.settings().mode().isReplay() && KeptPlan.states(file.get(), run))) {
                 Files.writeString(file.get(), KeptPlan.text(trial, explanation, unshrunk));
@@ -37,9 +37,21 @@ public final class SeedPlans {
         }
     }
 
-    /** Returns the saved plans of a seed, for the tests with these IDs. */
+    /** Returns the saved plans of a seed, for the tests with these IDs. It leaves out those that would judge a run otherwise than the trial does. */
     public static List<Path> of(Trial trial, long seed, Stream<String> tests) {
-        return tests.flatMap(test -> file(trial, seed, test).stream()).filter(Files::isRegularFile).toList();
+        return tests.flatMap(test -> file(trial, seed, test).stream()).filter(Files::isRegularFile)
+                .filter(file -> judgesAs(file, trial.plan().options(seed).plan().settings())).toList();
+    }
+
+    /** A plan that cannot be read counts, so that its run reports the error. */
+    private static boolean judgesAs(Path plan, PlanSettings replay) {
+        try {
+            var saved = PlanText.parse(Files.readString(plan)).settings();
+            return Stream.of(Option.RACES, Option.SYMPTOMS, Option.STRICT)
+                    .allMatch(option -> saved.get(option).isEmpty() || saved.get(option).equals(replay.get(option)));
+        } catch (IOException | IllegalArgumentException e) {
+            return true;
+        }
     }
 
     private static Optional<Path> file(Trial trial, long seed, String test) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.junit.Simulation;
 import dev.detsim.tests.jvm.ProcessResult;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,19 @@ class LostFailureTest {
         void editFixesTheBug() throws InterruptedException {
             var free = new AtomicInteger(1);
             sellTwice(free, Triggers.isEdited() ? () -> free.compareAndSet(1, 0) : () -> book(free));
+        }
+
+        /** It fails only if a logged programming error is to fail it. */
+        @Simulation(seeds = 20)
+        @SuppressWarnings("CatchAndPrintStackTrace") // The printed exception is the symptom.
+        void needsAnOption() {
+            if (!Triggers.isEdited()) {
+                try {
+                    var _ = new ArrayList<String>().get(0);
+                } catch (IndexOutOfBoundsException e) {
+                    e.printStackTrace();
+                }
+            }
         }
 
         private static void printAndBook(AtomicInteger free) {
@@ -75,6 +89,15 @@ class LostFailureTest {
     void aFixPassesThePlanToo() throws Exception {
         var edited = replayOfFailure("editFixesTheBug").runEdited().expect("editFixesTheBug", PASSED);
         assertThat(edited.console()).containsSubsequence(CHANGED, "-seed.plan ");
+    }
+
+    @Test
+    void aPlanRunsOnlyWithTheOptionThatHasFailedItsSeed() throws Exception {
+        var replay = Build.of(home, Seats.class, "needsAnOption").with("seed=0", "symptoms=fail");
+        replay.run().expect("needsAnOption", FAILED);
+        assertThat(replay.with("symptoms=notice").run().expect("needsAnOption", PASSED).console())
+                .doesNotContain(CHANGED);
+        assertThat(replay.runEdited().expect("needsAnOption", PASSED).console()).contains(CHANGED);
     }
 
     @Test
