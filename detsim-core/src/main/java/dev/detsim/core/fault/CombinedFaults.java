@@ -73,7 +73,7 @@ final class CombinedFaults {
         boolean hasOutage = hasOutage();
         long delay = delay(SHORTEST_DELAY, ordinary / 2, hasOutage);
         long lead = Math.min(ordinary, lead(delay));
-        long rest = Math.min(ordinary, (long) (delay * logUniform(LEAST_FACTOR, MOST_FACTOR)));
+        long rest = Math.min(ordinary, (long) (delay * draws.logUniform(LEAST_FACTOR, MOST_FACTOR)));
         return combine(steady(at, lead + rest, delay, hasOutage), hasOutage, lead);
     }
 
@@ -116,18 +116,14 @@ final class CombinedFaults {
      * the timeout, because a longer one would already cut the node off.
      */
     private long delay(long least, long most, boolean staysUnder) {
-        double factor = 1 + logUniform(NEAREST, FARTHEST) * (staysUnder || draws.chance(0.5) ? -1 : 1);
+        double factor = 1 + draws.logUniform(NEAREST, FARTHEST) * (staysUnder || draws.chance(0.5) ? -1 : 1);
         List<Long> near = timeouts.known().stream().map(timeout -> (long) (timeout * factor))
                 .filter(delay -> delay >= least && delay <= most).toList();
         return !near.isEmpty() && draws.chance(SHARE_AT_TIMEOUTS) ? near.get(draws.below(near.size()))
-                : (long) logUniform((double) least, (double) most);
+                : (long) draws.logUniform((double) least, (double) most);
     }
 
     private long lead(long delay) {
         return (long) (delay * (1 + (LONGEST_LEAD - 1) * draws.unit()));
-    }
-
-    private double logUniform(double least, double most) {
-        return least * StrictMath.pow(most / least, draws.unit());
     }
 }

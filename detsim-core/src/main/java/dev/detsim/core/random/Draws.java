@@ -44,6 +44,11 @@ public final class Draws {
         return (next() >>> 11) * 0x1.0p-53;
     }
 
+    /** Returns a number between two positive bounds, with each order of magnitude equally likely. */
+    public double logUniform(double least, double most) {
+        return least * StrictMath.pow(most / least, unit());
+    }
+
     /**
      * Mostly little, now and then much: between {@code least} and twice as much in half of the cases, up to four times as much in a
      * quarter, and so on, with {@code least} doubled so often at most. The low bits say how often, the high bits where in between.

@@ -46,6 +46,6 @@ public final class OutageTimes {
     }
 
     private long logUniform(long least, long most) {
-        return (long) (least * StrictMath.pow((double) most / least, draws.unit()));
+        return (long) draws.logUniform((double) least, (double) most);
     }
 }

@@ -111,7 +111,7 @@ public final class Conversation {
 
         /** Returns the summaries of the undelivered messages from position {@code begin} to before {@code end}. */
         public List<String> between(long begin, long end) {
-            return pending.subMap(begin, end).values().stream().flatMap(List::stream).toList();
+            return located(begin, end).stream().map(Located::summary).toList();
         }
 
         /** Returns the same messages with their positions. */

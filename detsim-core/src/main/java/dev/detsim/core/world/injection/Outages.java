@@ -167,7 +167,7 @@ public final class Outages {
     public Fault begins(long duration) {
         Long start = clock.now();
         if (areAllowed() && duration > ordinary() && start >= delayedUntil) {
-            makeRoom(duration);
+            extendWorkload(duration);
         }
         starts.add(start);
         return () -> {
@@ -178,13 +178,13 @@ public final class Outages {
 
     /** Records a steady delay that begins now. An ordinary one lasts at most as long as two other faults. A longer one counts as a long outage. */
     public void delayBegins(long duration) {
-        if (areAllowed() && duration > 2 * ordinary() && makeRoom(duration)) {
+        if (areAllowed() && duration > 2 * ordinary() && extendWorkload(duration)) {
             delayedUntil = clock.now() + duration;
         }
     }
 
     /** Lets a workload last through a long outage, unless no seed could have chosen one that long. Returns whether it does. */
-    private boolean makeRoom(long duration) {
+    private boolean extendWorkload(long duration) {
         if (duration > Math.max(LONGEST, 2 * ordinary() + 2)) {
             return false;
         }

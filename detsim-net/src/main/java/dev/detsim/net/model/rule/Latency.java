@@ -32,7 +32,7 @@ public interface Latency {
     record LogUniform(long least, long most) implements Latency {
         @Override
         public long draw(Draws draws) {
-            return (long) (least * StrictMath.pow((double) most / least, draws.unit()));
+            return (long) draws.logUniform((double) least, (double) most);
         }
     }
 

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Default faults and workloads find the bugs of the {@link Programs}, and none in their twins. */
+/** Default faults and workloads find the bugs of the {@link Programs}, and none in their corrected forms. */
 class MarginBugsTest {
     private static final int SEEDS = 500;
 
@@ -40,14 +40,14 @@ class MarginBugsTest {
     @Tag("slow")
     @ParameterizedTest
     @EnumSource
-    void aTwinPasses(Programs program) {
+    void aCorrectedProgramPasses(Programs program) {
         assertThat(program.failures(8, false)).isEmpty();
     }
 
-    @LongTest(quickForm = "aTwinPasses")
+    @LongTest(quickForm = "aCorrectedProgramPasses")
     @ParameterizedTest
     @EnumSource
-    void aTwinPassesManySeeds(Programs program) {
+    void aCorrectedProgramPassesManySeeds(Programs program) {
         assertThat(program.failures(2000, false)).isEmpty();
     }
 }
