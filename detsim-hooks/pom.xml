@@ -37,6 +37,8 @@
               <release combine.self="override"/>
               <source>25</source>
               <target>25</target>
+              <!-- A debugger steps over methods without line numbers, so "step into" reaches the program's method, not a hook. -->
+              <debuglevel>source</debuglevel>
               <compilerArgs combine.children="append">
                 <!-- All are public in an exported package, for the agent; and they may call what is restricted. -->
                 <arg>-Xlint:-exports,-restricted,-missing-explicit-ctor</arg>
