@@ -125,9 +125,9 @@ public final class Conversation {
             return Stream.concat(between(begin, end).stream(), bodies.subMap(begin, end).values().stream()).toList();
         }
 
-        /** Returns and forgets the summaries of the messages before position {@code end}. */
-        public List<String> deliver(long end) {
-            List<String> delivered = between(0, end);
+        /** Returns and forgets the messages before position {@code end}. */
+        public List<Located> deliver(long end) {
+            List<Located> delivered = located(0, end);
             pending.headMap(end).clear();
             bodies.headMap(end).clear();
             return delivered;

@@ -47,7 +47,7 @@ class ConversationTest {
                 direction.write(bytes, offset, length);
                 offset += length;
             }
-            summaries.addAll(direction.deliver(Long.MAX_VALUE));
+            direction.deliver(Long.MAX_VALUE).forEach(message -> summaries.add(message.summary()));
         }
         return summaries;
     }
@@ -120,7 +120,7 @@ class ConversationTest {
         client.write((DECOY + "\r\n").getBytes(ISO_8859_1), 0, 18);
         assertThat(client.deliver(15)).isEmpty();
         assertThat(client.between(15, 16)).containsExactly("GET / HTTP/1.1");
-        assertThat(client.deliver(16)).containsExactly("GET / HTTP/1.1");
+        assertThat(client.deliver(16)).map(Conversation.Located::summary).containsExactly("GET / HTTP/1.1");
         assertThat(client.deliver(18)).isEmpty();
     }
 

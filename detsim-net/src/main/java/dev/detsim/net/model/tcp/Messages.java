@@ -51,11 +51,11 @@ final class Messages {
         if (direction == null) {
             return false;
         }
-        List<Conversation.Located> messages = direction.located(0, end);
+        List<Conversation.Located> messages = direction.deliver(end);
         for (int i = 0; i < messages.size(); i++) {
             note(messages.get(i), i + 1 < messages.size() ? messages.get(i).position() + 1 : end, false);
         }
-        return !direction.deliver(end).isEmpty();
+        return !messages.isEmpty();
     }
 
     private void note(Conversation.Located message, long end, boolean isSent) {

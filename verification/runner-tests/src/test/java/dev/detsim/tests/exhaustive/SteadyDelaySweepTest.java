@@ -94,4 +94,17 @@ class SteadyDelaySweepTest {
         assertThat(Outcome.of(Programs.class, "countsFromTheReply", "plan", plan.toString()).failed())
                 .contains("holds an expired lease");
     }
+
+    /** Seed 0 passes, so only the kept plan can fail the second sweep. */
+    @Test
+    void aKeptFailureFailsALaterSweep(@TempDir Path corpus) throws Exception {
+        String keep = Outcome.of(Programs.class, "countsFromTheReply", "explain", "1m").failed().lines()
+                .filter(line -> line.startsWith("Keep as a regression test: ")).findFirst().orElseThrow();
+        Outcome.of(Programs.class, "countsFromTheReply", "seeds", "1", "corpus", corpus.toString()).passed();
+
+        Files.copy(Path.of(keep.replaceFirst(".* cp (\\S+) .*", "$1")), corpus.resolve("lease.txt"));
+
+        assertThat(Outcome.of(Programs.class, "countsFromTheReply", "seeds", "1", "corpus", corpus.toString()).failed())
+                .contains("holds an expired lease", "lease.txt");
+    }
 }

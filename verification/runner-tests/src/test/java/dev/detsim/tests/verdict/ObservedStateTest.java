@@ -30,7 +30,7 @@ class ObservedStateTest {
     @ParameterizedTest
     @CsvSource({"leaksAfterPut, failure, LEAK, leakAfterPut", "leaksAndReturnsFalse, failure, LEAK, leakAndReturnFalse",
         "leaksAmongOpenFiles, failure, LEAK, leakAndReturnFalse", "closeFails, failure, LEAK, Journal.close",
-        "reconnectLeaks, failure, LEAK, Reconnecting.send",
+        "reconnectLeaks, failure, LEAK, Reconnecting.send", "productOfAFactoryLeaks, failure, LEAK, Sessions.",
         "writeLockStays, failure, LOCK, saveWithLock", "readLockStays, notice, LOCK, saveWithLock",
         "lockStaysAmongSignals, failure, LOCK, saveWithLockAndSignals", "permitStays, notice, LOCK, saveWithPermit",
         "temporaryFileStays, notice, LEFTOVER, saveThroughTemporaryFile",

@@ -29,6 +29,7 @@ class ServiceHandlingTest {
 
     @ParameterizedTest
     @CsvSource({"transactionStays, failure, LEAK, sellAndLeak, the JDBC connection of a transaction is never closed",
+        "boundTransactionStays, failure, LEAK, sellInBoundTransaction, the JDBC connection of a transaction",
         "retryMeetsItsOwnRequest, failure, CRASH, receipt, receive from",
         "rethrowsInVain, notice, SILENCE, saveAndCleanUp, goes on as if",
         "consumerEnds, failure, THREAD, consume, has left its loop",
@@ -42,7 +43,8 @@ class ServiceHandlingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"correctTransaction", "correctWithMock", "correctKeepAlive", "correctConsumer"})
+    @ValueSource(strings = {"correctTransaction", "correctConnectionOfThread", "correctWithMock", "correctKeepAlive",
+        "correctConsumer"})
     void aCorrectProgramHasNone(String test) throws Exception {
         assertThat(search(test).run().expectStatus(0).console()).contains("error handling: no finding in")
                 .containsPattern("tried (\\d+) of \\1 places in the main code").doesNotContain("could not be judged");

@@ -18,6 +18,8 @@ import javax.sql.DataSource;
 /** The main code of {@link ServiceHandlingTest}, which uses its dependencies through client libraries. The broken methods have their bugs on purpose. */
 @SuppressWarnings("CatchAndPrintStackTrace")
 record ServicePrograms(HttpClient client, URI server) {
+    private static final ThreadLocal<Connection> BOUND = new ThreadLocal<>();
+
     /** Returns the number of requests that the server has got. */
     int charge() throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(server).POST(HttpRequest.BodyPublishers.noBody())
@@ -58,6 +60,26 @@ record ServicePrograms(HttpClient client, URI server) {
         try (Connection connection = pool.getConnection()) {
             connection.setAutoCommit(false);
             chargeInTwoAttempts();
+        }
+    }
+
+    /** Binds its transaction to the thread, as Spring does, and unbinds it only after a success. */
+    void sellInBoundTransaction(DataSource pool) throws SQLException, IOException, InterruptedException {
+        BOUND.set(pool.getConnection());
+        BOUND.get().setAutoCommit(false);
+        chargeInTwoAttempts();
+        BOUND.get().close();
+        BOUND.remove();
+    }
+
+    /** Keeps one connection for each thread on purpose, and ends each transaction. */
+    void sellOnConnectionOfThread(DataSource pool) throws SQLException, IOException, InterruptedException {
+        BOUND.set(pool.getConnection());
+        BOUND.get().setAutoCommit(false);
+        try {
+            chargeInTwoAttempts();
+        } finally {
+            BOUND.get().rollback();
         }
     }
 

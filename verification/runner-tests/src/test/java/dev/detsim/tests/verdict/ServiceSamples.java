@@ -76,6 +76,16 @@ final class ServiceSamples {
     }
 
     @Test
+    void boundTransactionStays() throws Exception {
+        withStub().sellInBoundTransaction(pool(false));
+    }
+
+    @Test
+    void correctConnectionOfThread() throws Exception {
+        withStub().sellOnConnectionOfThread(pool(false));
+    }
+
+    @Test
     void correctTransaction() throws Exception {
         withStub().sell(pool(false));
     }

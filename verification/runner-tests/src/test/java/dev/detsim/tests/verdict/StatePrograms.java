@@ -105,6 +105,15 @@ final class StatePrograms {
             files.add(open(file));
             return () -> files.removeLast().close();
         }
+
+        /** The session stays open if its last write fails. */
+        Closeable startWithTrailer(Path file) throws IOException {
+            files.add(open(file));
+            return () -> {
+                files.getLast().write(0);
+                files.removeLast().close();
+            };
+        }
     }
 
     /** It has one open socket, with or without an error, and its test never closes it. */

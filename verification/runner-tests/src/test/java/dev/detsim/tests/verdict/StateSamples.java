@@ -70,6 +70,11 @@ final class StateSamples {
     }
 
     @Test
+    void productOfAFactoryLeaks() throws IOException {
+        new StatePrograms.Sessions().startWithTrailer(file()).close();
+    }
+
+    @Test
     void closeFails() throws IOException {
         new StatePrograms.Journal(file(), false).close();
     }

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -112,6 +113,28 @@ class ReadBackTest {
         assertThatThrownBy(
                 () -> run(sim -> partitioned(new KeyValueWorkload(connector).servers(sim.nodes("n", 3)), sim)))
                 .hasStackTraceContaining("not linearizable").hasStackTraceContaining("reader2 uses n2");
+    }
+
+    /** Only the first connection of each client reads. A system may refuse the others, but a failed assertion counts. */
+    @Test
+    void forgivesAReadersExceptionButNotItsFailedAssertion() {
+        run(sim -> partitioned(withReaders(() -> {
+            throw new IOException("too many connections");
+        }), sim));
+        assertThatThrownBy(() -> run(sim -> partitioned(withReaders(() -> {
+            throw new AssertionError("a malformed reply");
+        }), sim))).hasStackTraceContaining("a malformed reply");
+    }
+
+    private KeyValueWorkload withReaders(Callable<String> read) {
+        var connections = new AtomicIntegerArray(3);
+        return new KeyValueWorkload(index -> connections.getAndIncrement(index) == 0 ? new Connection()
+                : new Connection() {
+                    @Override
+                    public String get(String key) throws Exception {
+                        return read.call();
+                    }
+                });
     }
 
     @Test
