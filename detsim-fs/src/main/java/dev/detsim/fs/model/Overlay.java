@@ -14,6 +14,11 @@ final class Overlay {
     static final long HOST_TIME = 946_684_800L * 1_000_000_000L;
     /** Inodes of the host have numbers from here on. */
     private static final long FIRST_NUMBER = 1L << 40;
+    /**
+     * Directories that all programs of the machine change, so that a listing would not replay. Libraries such as lz4-java list them to delete
+     * old files. A node can still reach their entries by name, because a project or its input may be there.
+     */
+    private static final Set<String> UNLISTED = Set.of("/tmp", "/var/tmp");
     private final HostTree host;
     private final PageStore store;
 
@@ -55,7 +60,9 @@ final class Overlay {
         public Set<String> names() {
             if (names == null) {
                 names = new TreeSet<>(host.order());
-                names.addAll(Arrays.asList(sorted()));
+                if (!UNLISTED.contains(path)) {
+                    names.addAll(Arrays.asList(sorted()));
+                }
             }
             return names;
         }

@@ -46,6 +46,22 @@ class TemporaryFilesTest {
         });
     }
 
+    /** Other programs change the machine's directory at any time. */
+    @Test
+    void aListingHasOnlyTheFilesThatTheNodeHasUsed() throws IOException {
+        Path real = Files.writeString(Files.createTempFile(Path.of("/tmp"), "detsim", null), "input");
+        try {
+            Simulator.seed(1).run(_ -> {
+                Files.createFile(Path.of("/tmp/own"));
+                assertThat(new File("/tmp").list()).containsExactly("own");
+                assertThat(real).hasContent("input");
+                assertThat(new File("/tmp").list()).containsExactlyInAnyOrder("own", real.getFileName().toString());
+            });
+        } finally {
+            Files.delete(real);
+        }
+    }
+
     @Test
     @Tag("slow")
     void theSettingOfTheJvmChangesNoRun(@TempDir Path other) throws Exception {
