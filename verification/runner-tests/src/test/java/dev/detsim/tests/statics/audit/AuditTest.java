@@ -16,9 +16,10 @@ class AuditTest {
     @Test
     void nothingMutableIsSharedOnThisClassPath() throws IOException, InterruptedException {
         Audited audited = Audited.run(List.of(), List.of("after=dev.detsim.tests.statics.cases.Cases"));
-        // The agent's share list names this class on purpose: JNA's native library sets its fields once in a JVM.
+        // The agent's share list names these on purpose: JNA's native library sets its fields once in a JVM, and H2 only reads its array.
         assertThat(audited.findings())
-                .allMatch(line -> line.startsWith("MUTABLE com.sun.jna.Structure$FFIType$FFITypes."));
+                .allMatch(line -> line.startsWith("MUTABLE com.sun.jna.Structure$FFIType$FFITypes.")
+                        || line.startsWith("MUTABLE org.h2.command.Token.TOKENS "));
         assertThat(audited.figure("classes")).isGreaterThan(4000);
         assertThat(audited.figure("objects")).isGreaterThan(500);
         assertThat(audited.failedHereOnly()).isEmpty();
