@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
-/** Confirmed bugs of the programs' libraries, which are expected results. {@code docs/results/findings.md} describes them. */
+/** Confirmed bugs of the programs' libraries, which are expected results. {@code docs/findings.md} describes them. */
 final class KnownBugs {
     /**
      * Xodus can accept a commit whose first bytes a power failure has left as zeros, and then reads a zero byte as type -128. The failing seeds

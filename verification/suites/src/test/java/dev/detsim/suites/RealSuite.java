@@ -31,7 +31,7 @@ record RealSuite(String name, String classes) {
 
     /**
      * Curator's test has a race condition with ZooKeeper's {@code injectSessionExpiration}, which some seeds hit. It is confirmed on a plain
-     * JVM; see {@code docs/results/findings.md}.
+     * JVM; see {@code docs/findings.md}.
      */
     private static final Pattern KNOWN_BUG =
             Pattern.compile("(?s).*\\.TestInterProcessSemaphoreMutex]/\\[method:testKilledSession\\(\\)] "

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real builds must not pass if a simulation has failed or has not run. */
 class FalsePassTest {
-    private static final String GUIDE = "docs/getting-started/installation.md";
+    private static final String GUIDE = "docs/installation.md";
     private static final String FAILED = "BUILD FAILED";
     private static final Pattern DAEMON_LOG = Pattern.compile("daemon-(\\d+)\\.out\\.log");
 

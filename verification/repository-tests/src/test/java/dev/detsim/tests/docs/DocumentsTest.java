@@ -64,7 +64,7 @@ class DocumentsTest {
     void everyQuotedErrorMessageIsInTheSources() {
         var fragment = Pattern.compile("(?m)^\\| `([^`]+)`");
         String page =
-                Repository.text("docs/help/errors.md").replaceFirst("(?s)## Setup errors from other tools.*?##", "");
+                Repository.text("docs/reference/errors.md").replaceFirst("(?s)## Setup errors from other tools.*?##", "");
         String sources = Repository.sources().stream().filter(file -> file.toString().matches(".*/src/(main|entry)/.*"))
                 .map(Repository::text).collect(Collectors.joining());
 
@@ -75,7 +75,7 @@ class DocumentsTest {
     @Test
     void thePlanExamplesCanBeRead() {
         List<String> examples = Pattern.compile("(?s)```\n(.*?)```")
-                .matcher(Repository.text("docs/reference/plans.md")
+                .matcher(Repository.text("docs/guides/fix-a-bug.md")
                         + Repository.text("docs/contributing/plan-format.md"))
                 .results().map(block -> block.group(1)).toList();
 

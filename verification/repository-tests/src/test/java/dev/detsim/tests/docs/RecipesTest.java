@@ -25,7 +25,7 @@ class RecipesTest {
     /** The first major version of each action that does not run on the deprecated Node 20. */
     private static final Map<String, Integer> OLDEST_ACTIONS =
             Map.of("checkout", 5, "setup-java", 5, "cache", 5, "upload-artifact", 6, "download-artifact", 7);
-    private static final String WORKFLOWS = Repository.text("docs/how-to/run-in-ci.md");
+    private static final String WORKFLOWS = Repository.text("docs/guides/ci.md");
 
     @Test
     void powerShellReadsEachCommandAsAPosixShellDoes() {

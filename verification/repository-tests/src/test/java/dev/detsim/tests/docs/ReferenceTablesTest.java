@@ -60,7 +60,7 @@ class ReferenceTablesTest {
 
     @Test
     void theClassesOfFailureInTheirOrder() {
-        assertThat(firstColumn("reference/existing-suites", "| Class |"))
+        assertThat(firstColumn("guides/existing-suites", "| Class |"))
                 .isEqualTo(names(Diagnosis.Category.values(), category -> category.alone().text()));
     }
 
@@ -72,7 +72,7 @@ class ReferenceTablesTest {
 
     @Test
     void theUpgradedLibraries() {
-        List<List<String>> rows = rows("reference/build-plugins", "| Library | Replaced versions |");
+        List<List<String>> rows = rows("reference/builds", "| Library | Replaced versions |");
 
         assertThat(rows).hasSameSizeAs(Upgrade.values());
         var upgrades = List.of(Upgrade.values());

@@ -25,7 +25,7 @@ class WorkloadPageTest {
     Path directory;
 
     private static String firstBlock() {
-        return Pattern.compile("(?s)```java\n(import .*?)```").matcher(Repository.text("docs/how-to/use-workloads.md"))
+        return Pattern.compile("(?s)```java\n(import .*?)```").matcher(Repository.text("docs/guides/workloads.md"))
                 .results().findFirst().orElseThrow().group(1);
     }
 

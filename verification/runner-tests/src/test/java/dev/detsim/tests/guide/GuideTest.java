@@ -14,7 +14,7 @@ class GuideTest {
 
     @Test
     void theGuideShowsTheDependencyOfTheExample() {
-        var guide = Repository.text("docs/getting-started/installation.md");
+        var guide = Repository.text("docs/installation.md");
         var shown = guide.split(FENCE + "xml")[1].split(FENCE)[0].replace("0.1.0-SNAPSHOT", "${detsim.version}");
 
         assertThat(Repository.text("example/pom.xml")).containsIgnoringWhitespaces(shown);

@@ -27,7 +27,7 @@ import org.junit.platform.testkit.engine.Events;
 class LessonsTest {
     static final List<String> LESSONS =
             List.of("Lesson1Seed", "Lesson2Node", "Lesson3Fault", "Lesson4Disk", "Lesson5Plan", "Lesson6Everywhere");
-    private static final String PAGE = "docs/getting-started/tutorial.md";
+    private static final String PAGE = "docs/tutorial.md";
     private static final Pattern BLOCK = Pattern.compile("\n```(\\w*)\n(.*?\n)```(?=\n)", Pattern.DOTALL);
 
     /** Without other JVMs: it takes less than a second. */

@@ -52,7 +52,7 @@ class ReadmeTest {
 
     @Test
     void theGuideToFixingABugShowsTheStartOfTheSameReport() {
-        assertThat(Shown.withoutNumbers(Repository.text("docs/how-to/fix-a-bug.md")))
+        assertThat(Shown.withoutNumbers(Repository.text("docs/guides/fix-a-bug.md")))
                 .contains(REPORT_START);
     }
 

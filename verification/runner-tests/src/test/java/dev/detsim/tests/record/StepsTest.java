@@ -31,7 +31,7 @@ class StepsTest {
 
     @Test
     void theStepsOfTheDocumentAreThoseOfItsTest() throws IOException {
-        assertThat(Shown.withoutNumbers(Repository.text("docs/reference/debugging.md")))
+        assertThat(Shown.withoutNumbers(Repository.text("docs/guides/fix-a-bug.md")))
                 .contains(Shown.withoutNumbers(steps("dev.detsim.tests.readme.LostUpdate").strip()));
     }
 

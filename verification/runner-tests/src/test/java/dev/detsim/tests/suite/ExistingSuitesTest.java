@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the page on existing suites shows is what happens to the suite that it speaks of. */
 @Tag("slow")
 class ExistingSuitesTest {
-    private static final String PAGE = "docs/getting-started/find-a-flaky-test.md";
+    private static final String PAGE = "docs/guides/existing-suites.md";
     private static final String COMMAND = "-Ddetsim.command=mvn dev.detsim:detsim-maven-plugin:test";
     /** A Surefire of a project with one module. */
     private static final List<String> SUREFIRE = List.of("-Dsurefire.test.class.path=", "-Dbasedir=/", COMMAND);
@@ -87,7 +87,7 @@ class ExistingSuitesTest {
         var printed = withoutNumbers(printed(CLASSES, "-Ddetsim.enumerate=error-handling", "-Ddetsim.seeds=2",
                 "-Ddetsim.explain=0", "-Ddetsim.races=off",
                 "-Ddetsim.main=com.example.shop.PriceServer,com.example.shop.Journal"));
-        var guide = withoutNumbers(Repository.text("docs/how-to/find-error-handling-bugs.md"));
+        var guide = withoutNumbers(Repository.text("docs/guides/error-handling.md"));
         assertThat(guide.lines().filter(line -> line.matches("  (failure|place|fault|handled|after)\\b.*"))).hasSize(5)
                 .allSatisfy(line -> assertThat(printed).contains(line));
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** Compares what a program observes without the agent with what it observes with the agent, outside any world. */
 @Tag("slow")
 class OutsideWorldsTest {
-    /** The scenarios whose differences {@code docs/concepts/limitations.md} describes. */
+    /** The scenarios whose differences {@code docs/reference/limitations.md} describes. */
     private static final List<String> DOCUMENTED = List.of("classLoader", "nullLock", "nullReceiverOfRedirectedCall",
             "nullStaticField", "stackOfMethodReference");
 
