@@ -601,7 +601,7 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -Pbenchmarks: builds without tests, then measures; see docs/contributing/benchmarks.md. -->
+      <!-- mvn -Pbenchmarks: builds without tests, then measures; see CONTRIBUTING.md. -->
       <id>benchmarks</id>
       <modules>
         <module>verification/world-tests</module>

@@ -15,8 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Chooses the collector and the compiler for a JVM that runs simulations, unless the user has. None of these options changes a run. The
- * measurements are in {@code docs/contributing/benchmarks.md}.
+ * Chooses the collector and the compiler for a JVM that runs simulations, unless the user has. None of these options
+ * changes a run.
+ *
+ * <p>The serial collector has the cheapest barriers. Short sweeps and the first run of a plain suite get only C1,
+ * because they end before C2 pays off. Such a JVM also gets the race detector's instrumentation, which costs less in a
+ * few seeds than a second JVM. Enabling C2 at run time, other compiler thresholds, and further tuning of inlining or of
+ * the heap bring no gain.
  */
 public final class JvmTuning {
     /** With more processors, so many simulations may run at once that a single collector thread would hold them up. */

@@ -137,6 +137,7 @@ public final class Kafka {
             settings.put(topic + ".num.partitions", "1");
         }
         // Kafka's defaults suit a large machine, and would make each start expensive.
+        // The cleaner's default buffer of 128 MB can stay reachable after a kill, so kills would need a large heap.
         settings.putAll(Map.of("offsets.topic.num.partitions", "1", "log.cleaner.dedupe.buffer.size", "2097152",
                 "log.index.size.max.bytes", "65536", "num.network.threads", "1", "num.io.threads", "2",
                 "background.threads", "2",

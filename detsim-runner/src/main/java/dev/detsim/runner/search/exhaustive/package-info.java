@@ -14,9 +14,14 @@
  * <h2>The order of the cases by call site</h2>
  *
  * <p>The test runs without faults. If it calls {@code sim.faults}, up to eight of its seeds follow, and further seeds
- * get at most a quarter of the later runs and steps. {@code CallSiteAgenda} chooses the cases, and
- * {@code docs/contributing/benchmarks.md} states their order. Each call stack keeps three random samples of up to 24 calls: those without an earlier fault, other
- * calls of passing runs, and calls of failing runs. Each call is combined with each fault.
+ * get at most a quarter of the later runs and steps. Each call stack keeps three random samples of up to 24 calls:
+ * those without an earlier fault, other calls of passing runs, and calls of failing runs. Each call is combined with
+ * each fault.
+ *
+ * <p>{@code CallSiteAgenda} orders the cases, {@code CallSiteFaults.Form} orders the faults of a call, and
+ * {@code Backoff} postpones the relatives of a failing case. The order is tuned on ZooKeeper, BookKeeper, Kafka and
+ * Ratis. Their bugs show most often at calls that change a file, under lasting errors, in the first case of a call
+ * stack, and in a restart after a survived fault. Use {@code build/score} to measure a change.
  *
  * <h2>Yields in the schedule search</h2>
  *

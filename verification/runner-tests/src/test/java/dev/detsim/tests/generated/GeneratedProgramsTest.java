@@ -27,6 +27,9 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Compares seeds and the schedule search with an interpreter. {@code -Dgenerated.programs} sets the number of programs,
  * {@code -Dgenerated.first} the first one, and {@code -Dgenerated.step} the distance to the next.
+ *
+ * <p>No run may reach an impossible outcome, and a search that completes a bound must reach every outcome within it,
+ * except those that its output excuses. The interpreter assumes sequential consistency, so stale reads are not covered.
  */
 @Tag("slow")
 class GeneratedProgramsTest {
@@ -41,7 +44,7 @@ class GeneratedProgramsTest {
     private static final int QUICK_PROGRAMS = 15;
     /** The goal for the reach of seeds. Only the programs of the quick form meet it. */
     private static final double QUICK_SHARE = 0.99;
-    /** The share that {@code docs/contributing/oracles.md} states for 300 programs, less three outcomes for chance. */
+    /** The share that seeds reach in 300 programs (1,175 of 1,191 outcomes), less three outcomes for chance. */
     private static final double MEASURED_SHARE = 0.984;
     private final List<String> defects = new ArrayList<>();
     private final Map<String, Integer> counts = new TreeMap<>();
