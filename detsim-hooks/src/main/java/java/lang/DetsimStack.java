@@ -18,6 +18,10 @@ import jdk.internal.vm.annotation.Stable;
  *
  * <p>To be measured, the thread <em>spills</em> its frames: it yields, and resumes within the same step. The simulator is protected by probes,
  * which overflow in its place before it changes any state. All sizes are in bytes.
+ *
+ * <p>A thread that was switched out during a recursion can use about twice its stack size. Near the limit, the first
+ * use of a lambda or proxy can throw {@link InternalError}, and the calls that the agent adds to a {@code finally}
+ * block can overflow again.
  */
 public final class DetsimStack {
     /** The free stack that an operation of the simulator needs, including the classes that it loads. */

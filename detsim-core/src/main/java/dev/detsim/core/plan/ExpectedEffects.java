@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 /**
  * The side effects of a test without its error, as in {@code insert into orders 0+1/2 at com.example.Orders.place(Orders.java:20)}. A plan
  * has them, so that its replay needs no second run.
+ * Semicolons separate the {@linkplain Row rows}, and {@code none} expects nothing.
  */
 public record ExpectedEffects(List<Row> rows) {
     /** The expectation of a run that only records its effects. */

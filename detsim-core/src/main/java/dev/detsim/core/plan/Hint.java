@@ -7,7 +7,7 @@ import java.util.HexFormat;
  * once did. A run follows them anyway, and its plan names the {@link Position} at which each delay happened.
  */
 public sealed interface Hint extends Anchor {
-    /** The scheduling point with this number, counted from 0 over all threads. */
+    /** The scheduling point with this number, counted from 0 over all threads: {@code delay at 1207}. */
     record RunPoint(long point) implements Hint {
         @Override
         public String toString() {
@@ -18,6 +18,7 @@ public sealed interface Hint extends Anchor {
     /**
      * The scheduling point with this number, counted from 1 over all points and accesses of a thread such as {@code n1.2/7}. Shrinking uses
      * this form while it reorders threads, because that changes the visit numbers of a node.
+     * Its line begins like {@code delay n1.2/7 at 12}.
      */
     record ThreadPoint(String thread, long point) implements Hint {
         @Override
@@ -26,7 +27,10 @@ public sealed interface Hint extends Anchor {
         }
     }
 
-    /** The scheduling point at which a node's stack matches a place. */
+    /**
+     * The scheduling point at which a node's stack matches a place. {@code delay n1 before access 2 in Desk.take} is
+     * the second access in that method that is a scheduling point. The run must reach it, like the place of a fault.
+     */
     record AtPlace(String node, Place place) implements Hint {
         @Override
         public String toString() {
@@ -36,6 +40,7 @@ public sealed interface Hint extends Anchor {
 
     /**
      * A visit to a site that is known only by a hash of two consecutive instructions.
+     * Its line begins like {@code delay n1 at site 3fa2c1d0 visit 2}.
      *
      * @param visit from 1, or {@link Position#EVERY}
      */

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 /**
  * The error of a case in the search of error handling, as in {@code write 2 in com.example.Log.append with ENOSPC once}. It has no line
  * number, so it still names its call after most edits.
+ * The error can be any {@link CallError} that {@linkplain #suits suits} the call. Besides system calls, the call can
+ * be {@code lookup}, {@code wait}, {@code deadline}, {@code callback} or {@code jdbc}.
  *
  * @param call   the name of the system call
  * @param number the position of the call among those with that name in that method, from 1

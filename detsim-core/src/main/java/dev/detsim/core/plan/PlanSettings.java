@@ -60,13 +60,16 @@ public record PlanSettings(Map<Option, String> options) {
         ACCEPTS("deferred"),
         /** The small scenario that an {@code ObjectWorkload} runs, in place of the one that the seed chooses. */
         SCENARIO("a positive number of at most nine digits"),
-        /** {@code detsim.after}: the plain tests that run first in the same simulation. */
+        /** Plain tests that run first in the same simulation, from {@code detsim.after} or a flaky-test search. */
         AFTER("test classes or methods, such as com.example.CacheTest#fills,com.example.ClockTest"),
         /** The run belongs to the search of error handling, and has this {@link MainCallError}. */
         ERROR(MainCallError.EXPECTED),
         /** {@code detsim.main}. */
         MAIN(MainNames.EXPECTED),
-        /** The hashes of what the test shows without its error, such as leaks, exceptions, background work and side effects. */
+        /**
+         * The hashes of what the test shows without its error: its leaks, closing calls, exceptions, background work,
+         * frequent calls and side effects.
+         */
         USUAL("hashes of eight hexadecimal digits, separated by commas"),
         /** The side effects of the run are recorded, and compared with these {@link ExpectedEffects}. */
         EFFECTS(ExpectedEffects.EXPECTED),

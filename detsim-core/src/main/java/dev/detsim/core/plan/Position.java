@@ -6,6 +6,10 @@ import java.util.Optional;
 /**
  * A moment in a run, named by the code that a node executes. Removing one injected delay usually leaves the positions of the others intact.
  *
+ * <p>An {@code after} clause skips the points before {@code unlock}, {@code wait}, {@code notify}, {@code sleep} and
+ * {@code join}, and those of a completion. Shrinking removes the clause of a site outside the JDK, unless threads
+ * often reach that site from elsewhere.
+ *
  * @param after if present, a visit counts only if this was the thread's previous instruction with a scheduling point. A rare caller of a
  *              busy method thus has visit numbers of its own
  * @param visit which of the node's visits it is, from 1; or {@link #EVERY}
