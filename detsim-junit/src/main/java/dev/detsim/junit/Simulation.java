@@ -71,7 +71,7 @@ public @interface Simulation {
      * How detsim treats data races.
      *
      * <ul>
-     * <li>{@code notice} prints a warning after the sweep.
+     * <li>{@code notice} lists the race after the sweep.
      * <li>{@code fail} fails the test.
      * <li>{@code stale} lets a racy read of a non-volatile field return an older value.
      * <li>{@code off} does not look for data races.

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.detsim.junit.Simulation;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The README's test. It fails on purpose: {@code mvn test -Dtest=LastSeat}. */
+/** The test of the guide to fixing a bug. It fails on purpose: {@code mvn test -Dtest=LastSeat}. */
 class LastSeat {
     @Simulation(seeds = 100)
     void isSoldOnce() throws Exception {

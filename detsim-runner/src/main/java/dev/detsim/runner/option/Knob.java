@@ -71,7 +71,7 @@ public enum Knob {
             "Packages, classes or jars whose error handling is searched besides the project's own"),
     /** What a data race does. */
     RACES("detsim.races", Form.RACES, "from the annotation", true,
-            "Effect of a data race: a warning, a failure, stale reads, or none"),
+            "Effect of a data race: a notice, a failure, stale reads, or none"),
     /** What a likely bug in a node does. */
     SYMPTOMS("detsim.symptoms", Form.SYMPTOMS, "from the annotation", true,
             "Effect of a symptom that looks like a bug, such as a logged NullPointerException: a notice, a failure, or none"),

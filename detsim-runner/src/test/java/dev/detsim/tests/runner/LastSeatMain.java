@@ -3,7 +3,7 @@ package dev.detsim.tests.runner;
 import dev.detsim.runner.SeedSweep;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The README's race condition, in a program that uses no test framework. */
+/** The race for the last seat, in a program that uses no test framework. */
 public final class LastSeatMain {
     private LastSeatMain() {
     }

@@ -38,9 +38,7 @@ class DocumentsTest {
 
     /** These tests are in other modules, so the pages' code is compared with their sources. */
     @ParameterizedTest
-    @ValueSource(strings = {"how-to/use-postgresql", "how-to/use-kafka", "reference/jvm-servers",
-        "how-to/use-native-servers", "how-to/run-any-server", "how-to/spring-boot", "reference/frameworks",
-        "how-to/run-a-large-system", "how-to/find-half-done-requests"})
+    @ValueSource(strings = {"guides/postgresql", "guides/kafka", "guides/native-servers", "guides/frameworks"})
     void theCodeOfAPageIsThatOfATest(String page) {
         String tests =
                 Repository.sources().stream()
@@ -74,7 +72,7 @@ class DocumentsTest {
 
     @Test
     void thePlanExamplesCanBeRead() {
-        List<String> examples = Pattern.compile("(?s)```\n(.*?)```")
+        List<String> examples = Pattern.compile("(?ms)^```\n((?:format|delay|fault|cut) .*?)^```")
                 .matcher(Repository.text("docs/guides/fix-a-bug.md")
                         + Repository.text("docs/contributing/plan-format.md"))
                 .results().map(block -> block.group(1)).toList();

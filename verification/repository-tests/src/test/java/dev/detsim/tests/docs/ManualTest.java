@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +26,7 @@ class ManualTest {
     /** Terms that the manual has replaced with standard ones. */
     private static final Pattern RETIRED_TERMS = Pattern.compile("(?i)\\b(hold-ups?|held up|makes? room|made room"
             + "|what it takes|as ever|mend(s|ed)?|threads meet|with a sentence|losse?s? of power|whoever|twins?"
-            + "|doors?|knobs?|fault enumeration)\\b");
+            + "|doors?|knobs?|fault enumeration|weak findings?|likely bugs?)\\b");
     private static final Pattern DIARY =
             Pattern.compile("\\b(?=\\d*[a-f])(?=[a-f]*\\d)[0-9a-f]{7,40}\\b|(?i:\\b(first tr(y|ied|ies)|one-off)\\b)");
 
@@ -44,17 +43,20 @@ class ManualTest {
     }
 
     @Test
-    void everyGuideEndsWithTheNextSteps() {
-        assertThat(pages().filter(page -> page.startsWith(DOCS.resolve("how-to")))).isNotEmpty()
-                .allSatisfy(guide -> assertThat(anchors(guide)).as("%s", name(guide)).endsWith("next-steps"));
+    void everyGuideEndsWithItsLimits() {
+        assertThat(pages().filter(page -> page.startsWith(DOCS.resolve("guides")))).isNotEmpty()
+                .allSatisfy(guide -> assertThat(anchors(guide)).as("%s", name(guide)).endsWith("limits"));
     }
 
     @Test
-    void theReadmeHasAtMost900WordsOfProse() {
-        String prose = withoutCodeBlocks(Repository.ROOT.resolve("README.md")).lines()
-                .filter(line -> !line.startsWith("|") && !line.startsWith("    ")).collect(Collectors.joining("\n"));
+    void theReadmeHasAtMost800Words() {
+        assertThat(countWords(Repository.text("README.md"))).isBetween(1L, 800L);
+    }
 
-        assertThat(countWords(prose)).isBetween(1L, 900L);
+    /** Counts code and tables too. To add a topic, shorten another, as CONTRIBUTING.md describes. */
+    @Test
+    void theManualHasAtMost53000Words() {
+        assertThat(pages().map(Repository::text).mapToLong(ManualTest::countWords).sum()).isBetween(1L, 53_000L);
     }
 
     @Test

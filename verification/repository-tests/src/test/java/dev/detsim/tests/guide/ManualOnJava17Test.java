@@ -37,12 +37,10 @@ class ManualOnJava17Test {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"test-concurrent-code", "test-a-cluster", "use-workloads", "test-crash-recovery",
-        "check-invariants", "test-a-data-structure", "generate-inputs", "test-a-protocol", "quarkus",
-        "spring-boot", "use-testcontainers", "use-postgresql", "use-kafka", "use-native-servers",
-        "run-any-server", "inject-container-faults", "test-http-retries", "run-a-large-system"})
+    @ValueSource(strings = {"threads", "clusters", "crash-recovery", "workloads", "frameworks", "containers",
+        "postgresql", "kafka", "native-servers"})
     void aGuideStartsWithAWholeTest(String guide) {
-        assertThat(blocks(Repository.ROOT.resolve("docs/how-to/" + guide + ".md"))).first().asString()
+        assertThat(blocks(Repository.ROOT.resolve("docs/guides/" + guide + ".md"))).first().asString()
                 .startsWith("import ")
                 .containsPattern("\nclass \\w+Test \\{\n").endsWith("\n}\n");
     }
@@ -57,11 +55,7 @@ class ManualOnJava17Test {
                     .add(Files.writeString(directory.resolve("Test" + tests.indexOf(test) + ".java"), test).toString());
         }
 
-        // The guide to error handling shows the test of this class.
-        String server = Repository.text("example-suite/src/main/java/com/example/shop/PriceServer.java");
-        arguments.add(Files.writeString(directory.resolve("PriceServer.java"), server.replaceFirst("package .*", ""))
-                .toString());
-        assertThat(tests).hasSizeGreaterThanOrEqualTo(7);
+        assertThat(tests).hasSizeGreaterThanOrEqualTo(6);
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
     }

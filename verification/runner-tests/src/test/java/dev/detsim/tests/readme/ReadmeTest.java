@@ -15,22 +15,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.testkit.engine.EngineTestKit;
 
-/** Checks the README's test and report, and the example in the Javadoc of {@code Sim}. */
+/** Checks the manual's last-seat test and its report, and the example in the Javadoc of {@code Sim}. */
 @Tag("slow")
 class ReadmeTest {
     private static final String FENCE = "```";
     private static final String SOURCE =
             "verification/runner-tests/src/test/java/dev/detsim/tests/readme/FirstTest.java";
     private static final String REPORT = reportOf("com.example.lessons.LastSeat");
-    private static final String REPORT_START =
-            Shown.withoutNumbers(REPORT.substring(0, REPORT.indexOf("Interleaving of"))) + FENCE;
 
-    /** The README must show the test whose report it shows. */
+    /** The manual must show the test whose report it shows. */
     @Test
-    void theFailingTestIsTheOneThatTheReadmeShows() {
+    void theFailingTestIsTheOneThatTheManualShows() {
         String source = Repository.text("example/src/test/java/com/example/lessons/LastSeat.java");
         String method = source.substring(source.indexOf("    @Simulation"), source.lastIndexOf('}')).indent(-4);
-        assertThat(Repository.text("README.md")).contains(FENCE + "java\n" + method + FENCE);
+        assertThat(Repository.text("docs/guides/fix-a-bug.md")).contains(FENCE + "java\n" + method + FENCE);
     }
 
     /** Who looks up the type in an IDE reads the same test. */
@@ -44,16 +42,9 @@ class ReadmeTest {
     }
 
     @Test
-    void theFailureIsTheOneThatTheReadmeShows() {
-        assertThat(Shown.withoutNumbers(Repository.text("README.md"))).contains(REPORT_START);
+    void theFailureIsTheOneThatTheManualShows() {
         assertThat(Shown.withoutNumbers(Repository.text("docs/reference/reports.md")))
                 .contains(Shown.withoutNumbers(REPORT));
-    }
-
-    @Test
-    void theGuideToFixingABugShowsTheStartOfTheSameReport() {
-        assertThat(Shown.withoutNumbers(Repository.text("docs/guides/fix-a-bug.md")))
-                .contains(REPORT_START);
     }
 
     /** From any folder, with an exit status. */
