@@ -10,6 +10,9 @@ import java.util.Arrays;
  * once for all worlds. A hit and a miss give equal results, so threads may race for a slot.
  *
  * <p>Other annotations are never skipped. JUnit compares those that it visits, which can run the initializer of a program's enum.
+ *
+ * <p>JUnit's lookups of its properties file and extensions are not cached. A cache would need another context class
+ * loader, which launcher interceptors and other engines would see.
  */
 final class DetsimMetaAnnotations {
     private static final String[] PACKAGES =

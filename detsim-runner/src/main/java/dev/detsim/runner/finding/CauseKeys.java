@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /**
  * Identifies the cause of a failure by the place where the program goes wrong, and never by the check that notices it. Unlike a
  * {@link FailureKey}, such a key is the same for different tests. In doubt there is no key, because a wrong match hides a report.
+ * A key only merges reports, and must never excuse a failure.
  *
  * @param isTestCode tells whether the class with this name belongs to the tests, and not to the code under test or a library
  */
