@@ -25,8 +25,9 @@ class ClusterExampleTest {
         var reports = EngineTestKit.engine("detsim").selectors(selectClass("com.example.replicas.LostOrder")).execute()
                 .testEvents().failed().stream().map(event -> event.getRequiredPayload(TestExecutionResult.class))
                 .map(result -> result.getThrowable().orElseThrow().toString());
+        String seed = Repository.text("README.md").replaceFirst("(?s).*-Ddetsim\\.seed=(\\d+).*", "$1");
 
-        assertThat(reports).singleElement().asString()
+        assertThat(reports).singleElement().asString().contains("seed " + seed + " failed")
                 .contains("lost: a final read lacks", "Minimal trigger: 1 fault, 2 operations", "network partition",
                         "could not copy order", "\nTrace viewer: ");
     }

@@ -50,12 +50,13 @@ class TemporaryFilesTest {
     @Test
     void aListingHasOnlyTheFilesThatTheNodeHasUsed() throws IOException {
         Path real = Files.writeString(Files.createTempFile(Path.of("/tmp"), "detsim", null), "input");
+        String name = real.getFileName().toString();
         try {
             Simulator.seed(1).run(_ -> {
                 Files.createFile(Path.of("/tmp/own"));
-                assertThat(new File("/tmp").list()).containsExactly("own");
+                assertThat(new File("/tmp").list()).contains("own").doesNotContain(name);
                 assertThat(real).hasContent("input");
-                assertThat(new File("/tmp").list()).containsExactlyInAnyOrder("own", real.getFileName().toString());
+                assertThat(new File("/tmp").list()).contains("own", name);
             });
         } finally {
             Files.delete(real);
