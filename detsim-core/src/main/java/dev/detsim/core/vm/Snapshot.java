@@ -90,13 +90,22 @@ public final class Snapshot {
 
     private Object blocker() {
         return switch (state()) {
-            case BLOCKED -> invoke(BLOCKED_ON, snapshot);
+            case BLOCKED -> isInWait() || invoke(PARK_BLOCKER, snapshot) == null ? invoke(BLOCKED_ON, snapshot)
+                    : innermostMonitor();
             case WAITING, TIMED_WAITING -> {
                 Object monitor = invoke(WAITING_ON, snapshot);
                 yield monitor != null ? monitor : invoke(PARK_BLOCKER, snapshot);
             }
             case NEW, RUNNABLE, TERMINATED -> null;
         };
+    }
+
+    /**
+     * Returns the monitor that a blocked thread is entering. The VM lists it as owned if the thread still has a park blocker, as it does after a
+     * kill has unwound it from {@code LockSupport.park}.
+     */
+    private Object innermostMonitor() {
+        return ((Stream<?>) invoke(OWNED, snapshot, 0)).findFirst().orElse(null);
     }
 
     /** There the VM tells no object any more once it has compiled the method; but the thread has locked it before. */
