@@ -62,7 +62,8 @@ class DocumentsTest {
     void everyQuotedErrorMessageIsInTheSources() {
         var fragment = Pattern.compile("(?m)^\\| `([^`]+)`");
         String page =
-                Repository.text("docs/reference/errors.md").replaceFirst("(?s)## Setup errors from other tools.*?##", "");
+                Repository.text("docs/reference/errors.md").replaceFirst("(?s)## Setup errors from other tools.*?##",
+                        "");
         String sources = Repository.sources().stream().filter(file -> file.toString().matches(".*/src/(main|entry)/.*"))
                 .map(Repository::text).collect(Collectors.joining());
 

@@ -90,7 +90,8 @@ class ExistingSuitesTest {
         var guide = withoutNumbers(Repository.text("docs/guides/error-handling.md"));
         assertThat(guide.lines().filter(line -> line.matches("  (failure|place|fault|handled|after)\\b.*"))).hasSize(5)
                 .allSatisfy(line -> assertThat(printed).contains(line));
-        assertThat(withoutNumbers(Repository.text("README.md")).lines().filter(line -> line.matches("  (place|fault):.*")))
+        assertThat(
+                withoutNumbers(Repository.text("README.md")).lines().filter(line -> line.matches("  (place|fault):.*")))
                 .hasSize(2).allSatisfy(line -> assertThat(printed).contains(line));
     }
 }
