@@ -24,7 +24,7 @@ class StaleBlockerTest {
         synchronized (monitor) {
             waiter.start();
             while (waiter.getState() != Thread.State.BLOCKED) {
-                Thread.yield();
+                Thread.onSpinWait();
             }
             monitor.append("owner, ");
         }
