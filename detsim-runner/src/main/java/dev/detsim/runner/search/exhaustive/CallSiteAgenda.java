@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the next case of a search by call site. A place is one kind of system call on one {@linkplain CallSurvey.CallSite#subject subject}.
@@ -44,6 +45,7 @@ final class CallSiteAgenda {
     /** The number of cases that have started after the faults of each origin. */
     private final IdentityHashMap<Origin, Integer> followUps = new IdentityHashMap<>();
     private final Backoff backoff = new Backoff();
+    private @Nullable Origin base;
 
     /**
      * A plan with one more fault than its origin.
@@ -125,6 +127,7 @@ final class CallSiteAgenda {
 
     /** Adds the run without faults, which all shards have. */
     void addBase(Origin origin, RunResult run) {
+        base = origin;
         var own = new ArrayList<CallSurvey.CallSite>();
         for (var found : surveyOf(run).sites()) {
             if (Math.floorMod(Draws.key(0, placeOf(found)), shards) == shard) {
@@ -197,7 +200,10 @@ final class CallSiteAgenda {
         return inOrder.stream().flatMap(place -> best(place, isDue).stream()).findFirst().map(this::take);
     }
 
-    /** Of equal starts, it takes the thread that has passed the most call sites, because that has the most state to break. */
+    /**
+     * Of equal starts, it takes the thread that has passed the most call sites, because that has the most state to break. A place's first case
+     * then prefers the run without faults, so that it does not change with the seeds' random faults.
+     */
     private Optional<Choice> best(Place place, Predicate<Choice> isDue) {
         return place.sites.stream()
                 .flatMap(site -> site.calls.starts()
@@ -206,7 +212,13 @@ final class CallSiteAgenda {
                 .min(Comparator.comparingInt(Choice::triesOfForm).thenComparing(choice -> choice.action.form())
                         .thenComparingInt(choice -> choice.site.cases).thenComparingInt(this::wear)
                         .thenComparingInt(choice -> -choice.start.sample.progress())
+                        .thenComparing(choice -> place.cases > 0 || !isFromBase(choice.start))
                         .thenComparingLong(choice -> Draws.key(choice.start.tieBreak, choice.action.noun())));
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private boolean isFromBase(Start start) {
+        return start.origin == base;
     }
 
     /** A start with few earlier faults gives a simple plan, so it comes first until other cases have used it. */
