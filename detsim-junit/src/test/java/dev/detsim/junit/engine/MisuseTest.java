@@ -180,6 +180,15 @@ class MisuseTest {
     }
 
     @Test
+    void shardsCannotEachPickARandomBase() {
+        set("detsim.shards", "4");
+        set("detsim.results", "results");
+        set("detsim.base", "random");
+        assertThat(bench.messages(selectClass(ScannedSample.class))).singleElement().asString()
+                .startsWith("ERROR: detsim.shards is [4] and detsim.base is [random]: expected a number");
+    }
+
+    @Test
     void oneSeedOnTheCommandLineOverridesManyInAFile() {
         set("detsim.seed", "7");
         bench.parameters.put("detsim.seeds", "100");

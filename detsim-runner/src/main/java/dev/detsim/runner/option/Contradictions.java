@@ -25,6 +25,10 @@ final class Contradictions {
     private static final String UNITS =
             "%s is [%s] and %s is [%s]: expected only one of them, because only a normal sweep can be split into shards; remove one";
 
+    private static final String RANDOM_SHARDS =
+            "%s is [%s] and %s is [%s]: expected a number as the first seed, because each shard would pick its own and their results could"
+                    + " not be merged; give all jobs one number, such as that of the CI run";
+
     private static final String INCOMPLETE =
             "%s is [%s], but %s is not set: expected both the number of shards and a directory for their results, such as"
                     + " detsim.shards=20 and detsim.results=/shared/sweep-1";
@@ -36,7 +40,7 @@ final class Contradictions {
     static Stream<String> of(Knobs knobs, Predicate<String> isHere) {
         return Stream.of(oneFile(knobs, Knob.PLAN, Knob.PLAN_TO, "plan"),
                 oneFile(knobs, Knob.PROVE, Knob.REPORT, "report"), proof(knobs), units(knobs),
-                twoWays(knobs, isHere))
+                randomShards(knobs), twoWays(knobs, isHere))
                 .flatMap(messages -> messages);
     }
 
@@ -60,6 +64,13 @@ final class Contradictions {
                                 .map(other -> UNITS.formatted(units.name(), units.text(), other.name(), other.text()))),
                 Stream.of(needs(knobs, Knob.SHARDS, Knob.RESULTS), needs(knobs, Knob.RESULTS, Knob.SHARDS),
                         needs(knobs, Knob.SHARD, Knob.SHARDS)).flatMap(messages -> messages));
+    }
+
+    private static Stream<String> randomShards(Knobs knobs) {
+        return knobs.setting(Knob.SHARDS).filter(_ -> knobs.randomBase())
+                .flatMap(shards -> knobs.setting(Knob.BASE)
+                        .map(base -> RANDOM_SHARDS.formatted(shards.name(), shards.text(), base.name(), base.text())))
+                .stream();
     }
 
     private static Stream<String> needs(Knobs knobs, Knob one, Knob other) {
