@@ -12,35 +12,30 @@ import java.util.Objects;
 /**
  * A row of {@code doors.txt}.
  *
- * @param area under which heading it stands
  * @param id   names its case
  * @param call what code calls; for what is refused, how the error begins, and after {@code " by "}, what leads there
- * @param note what happens, why, and the way out
  */
-public record Door(String area, String id, String call, Fate fate, String note) {
+public record Door(String id, String call, Fate fate) {
     private static final String FILE = "doors.txt";
 
     /** All rows, in the order of the file. */
     public static List<Door> all() {
         List<Door> doors = new ArrayList<>();
-        String area = "";
         for (String line : text().split("\n")) {
-            if (line.startsWith("[")) {
-                area = line.substring(1, line.length() - 1);
-            } else if (!line.isBlank() && !line.startsWith("#")) {
-                doors.add(parse(area, line));
+            if (!line.isBlank() && !line.startsWith("#") && !line.startsWith("[")) {
+                doors.add(parse(line));
             }
         }
         return doors;
     }
 
-    private static Door parse(String area, String line) {
+    private static Door parse(String line) {
         String[] columns = line.split(" \\| ", -1);
         if (columns.length != 4) {
             throw new IllegalArgumentException("[" + line + "] has " + columns.length + " columns; expected"
                     + " id | call | controlled, refused or real | note");
         }
-        return new Door(area, columns[0], columns[1], Fate.valueOf(columns[2].toUpperCase(Locale.ROOT)), columns[3]);
+        return new Door(columns[0], columns[1], Fate.valueOf(columns[2].toUpperCase(Locale.ROOT)));
     }
 
     private static String text() {
