@@ -14,6 +14,8 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Temporary files are where the process's {@code java.io.tmpdir} says. */
 class TemporaryFilesTest {
@@ -47,16 +49,17 @@ class TemporaryFilesTest {
     }
 
     /** Other programs change the machine's directory at any time. */
-    @Test
-    void aListingHasOnlyTheFilesThatTheNodeHasUsed() throws IOException {
-        Path real = Files.writeString(Files.createTempFile(Path.of("/tmp"), "detsim", null), "input");
+    @ParameterizedTest
+    @ValueSource(strings = {"/tmp", "/var/tmp"})
+    void aListingHasOnlyTheFilesThatTheNodeHasUsed(String directory) throws IOException {
+        Path real = Files.writeString(Files.createTempFile(Path.of(directory), "detsim", null), "input");
         String name = real.getFileName().toString();
         try {
             Simulator.seed(1).run(_ -> {
-                Files.createFile(Path.of("/tmp/own"));
-                assertThat(new File("/tmp").list()).contains("own").doesNotContain(name);
+                Files.createFile(Path.of(directory, "own"));
+                assertThat(new File(directory).list()).contains("own").doesNotContain(name);
                 assertThat(real).hasContent("input");
-                assertThat(new File("/tmp").list()).contains("own", name);
+                assertThat(new File(directory).list()).contains("own", name);
             });
         } finally {
             Files.delete(real);

@@ -2,6 +2,7 @@ package dev.detsim.tests.monitor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.DeadlockError;
 import dev.detsim.Node;
 import dev.detsim.Simulator;
 import dev.detsim.tests.twin.TwinTest;
@@ -31,6 +32,49 @@ class StaleBlockerTest {
         waiter.join();
 
         assertThat(monitor).hasToString("owner, waiter");
+    }
+
+    @TwinTest(seeds = 5)
+    void aThreadWithABlockerReturnsFromWait() throws InterruptedException {
+        var monitor = new StringBuilder();
+        synchronized (monitor) {
+            LockSupport.setCurrentBlocker("stale");
+            new Thread(() -> {
+                synchronized (monitor) {
+                    monitor.append("notified");
+                    monitor.notifyAll();
+                }
+            }).start();
+            while (monitor.isEmpty()) {
+                monitor.wait();
+            }
+            LockSupport.setCurrentBlocker(null);
+        }
+
+        assertThat(monitor).hasToString("notified");
+    }
+
+    @Test
+    void aDeadlockOfSuchThreadsFails() {
+        var result = Simulator.seed(1).result(_ -> {
+            var first = new Object();
+            var second = new Object();
+            var other = new Thread(() -> lockBoth(second, first));
+            other.start();
+            lockBoth(first, second);
+        });
+
+        assertThat(result.failure()).containsInstanceOf(DeadlockError.class);
+    }
+
+    private static void lockBoth(Object outer, Object inner) {
+        synchronized (outer) {
+            LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+            LockSupport.setCurrentBlocker("stale");
+            synchronized (inner) {
+                LockSupport.setCurrentBlocker(null);
+            }
+        }
     }
 
     /** The kill unwinds the consumer from its queue, and a thread locks its own object when it ends. */
