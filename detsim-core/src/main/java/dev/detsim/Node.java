@@ -165,6 +165,22 @@ public interface Node {
     /** Runs {@code function} as a thread of this node's process and returns its value; the node must be running. */
     <T> T call(Callable<T> function) throws Exception;
 
+    /**
+     * Reads this node's state, for example in an {@linkplain Sim#always invariant}:
+     *
+     * <pre>{@code
+     * sim.always("the term stays below 10", () -> server.peek(() -> Server.term).orElse(0) < 10);
+     * }</pre>
+     *
+     * <p>The function sees the static fields, system properties and clock of the node's process, also while that is paused. No other thread
+     * runs meanwhile, and no virtual time passes, so it must only read. If it would wait for a lock, the test fails and names the holder. A class
+     * that the process has not initialized yet has the state that its initializer produces in the test's process.
+     *
+     * @return the function's result; empty if the node is {@linkplain #isRunning down}, or if the result is null
+     * @throws IllegalStateException if the function throws a checked exception
+     */
+    <T> Optional<T> peek(Callable<T> function);
+
     /** The body of a process's main thread. */
     @FunctionalInterface
     interface Main {

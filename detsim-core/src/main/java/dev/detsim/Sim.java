@@ -95,7 +95,7 @@ public interface Sim {
 
     /**
      * {@code holds} must be true after every step, including the body's last one. It must not block. The world fails at the step where it
-     * is false.
+     * is false. It sees the static fields of the test's process; read those of a node with {@link Node#peek}.
      */
     void always(String invariant, BooleanSupplier holds);
 
@@ -107,6 +107,11 @@ public interface Sim {
      * means not yet.
      */
     void eventually(String goal, Duration within, BooleanSupplier holds) throws InterruptedException;
+
+    /** Does the same for a condition that can throw a checked exception, which also means not yet. */
+    default void eventually(String goal, Duration within, Condition holds) throws InterruptedException {
+        eventually(goal, within, (BooleanSupplier) holds);
+    }
 
     /**
      * Runs one operation of the workload, which the test could as well leave out:

@@ -35,7 +35,7 @@ public final class DetsimCalleeAccesses {
     private static @Nullable Object begin(@Nullable Object receiver, String place, boolean constructs) {
         DetsimContinuation thread = DetsimCarrier.running();
         DetsimRaceTable races = thread == null ? null : thread.world.races;
-        if (races == null || races.draws != null || races.isAlone(thread)) {
+        if (races == null || races.draws != null || thread.isPeeking || races.isAlone(thread)) {
             return null;
         }
         DetsimRaceCall outer = thread.call;

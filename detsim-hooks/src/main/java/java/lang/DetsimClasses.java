@@ -55,16 +55,27 @@ public final class DetsimClasses {
     @DontInline // C1 would inline this rare path into each use of a class, and enlarge its stack frames.
     public static Object initialize(int index, DetsimHolder fresh) {
         DetsimHolderTable process = DetsimHolderTable.current();
-        DetsimHolder holder = process.holder(index, fresh);
+        DetsimInspector inspector = inspectorOf(process);
+        DetsimHolder holder = inspector == null ? process.holder(index, fresh) : inspector.intercept(index, fresh);
         process.enter();
         return holder;
+    }
+
+    private static DetsimInspector inspectorOf(DetsimHolderTable process) {
+        DetsimThreadView view = DetsimThreadView.current();
+        return view != null && view.inspector != null && view.inspector.process == process ? view.inspector : null;
     }
 
     /** Waits while another thread initializes the class with this index. It does not start the initialization. */
     @Hidden
     public static void await(int index) {
         Object holder = get(index);
-        DetsimRaces.holder(holder != null ? holder : DetsimHolderTable.current().awaitOther(index));
+        DetsimRaces.holder(holder != null ? holder : awaitOther(DetsimHolderTable.current(), index));
+    }
+
+    /** An inspector hides initialized classes from the fast path. Code that only inspects does not wait. */
+    private static DetsimHolder awaitOther(DetsimHolderTable process, int index) {
+        return inspectorOf(process) == null ? process.awaitOther(index) : process.initialized(index);
     }
 
     /** Whether all processes share the static state of a class outside the JDK. */

@@ -13,9 +13,18 @@ public final class DetsimFrames {
     private DetsimFrames() {
     }
 
+    /** A function for {@code StackWalker.walk} that gets all frames. */
+    public interface Unfiltered<T> extends Function<Stream<StackFrame>, T> {
+    }
+
+    /** Returns whether detsim has added a frame's method. */
+    public static boolean isAdded(StackFrame frame) {
+        return DetsimStackHooks.isOfOurs(frame.getClassName(), frame.getMethodName());
+    }
+
     /** Argument of {@code StackWalker.walk}. */
     public static Function<Stream<StackFrame>, Object> walking(Function<Stream<StackFrame>, Object> function) {
-        return function == null || !DetsimClasses.on ? function : new Walk(function);
+        return function == null || !DetsimClasses.on || function instanceof Unfiltered ? function : new Walk(function);
     }
 
     /** Argument of {@code StackWalker.forEach}. */

@@ -52,7 +52,7 @@ public final class DetsimRaces {
     static DetsimRaceClock me() {
         DetsimContinuation c = Thread.currentCarrierThread() instanceof DetsimCarrier carrier && carrier.inside != null
                 ? carrier.current : null;
-        return c == null || c.dead || c.world.races == null ? null : awake(c);
+        return c == null || c.dead || c.isPeeking || c.world.races == null ? null : awake(c);
     }
 
     /** Acquires the monitor of a wait once the thread holds it again. An interrupted thread is mounted, and runs hooks, before that. */

@@ -18,6 +18,8 @@ final class DetsimThreadView {
     DetsimHolderTable statics;
     /** The holders of that process, as many as there were when the thread last asked for one that it did not find. */
     Object[] holders;
+    /** Intercepts the uses of a process's classes; usually null. */
+    DetsimInspector inspector;
     /** The locks that the thread holds. */
     final DetsimOwnedLocks locks = new DetsimOwnedLocks();
 
@@ -41,7 +43,8 @@ final class DetsimThreadView {
     DetsimHolderTable see(DetsimHolderTable process) {
         DetsimHolderTable before = statics;
         statics = process;
-        holders = process.holders;
+        boolean isInspected = inspector != null && inspector.process == process && inspector.known != null;
+        holders = isInspected ? inspector.known : process.holders;
         return before;
     }
 

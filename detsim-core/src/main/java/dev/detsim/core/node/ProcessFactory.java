@@ -87,7 +87,9 @@ public final class ProcessFactory {
     private SimProcess create(Machine machine, int incarnation, DetsimHolderTable statics, ProcessId id,
             FileTable files) {
         Numbers numbers = threads.numbersOf(machine.host().name(), incarnation);
-        return new SimProcess(machine.host(), incarnation, statics, machine.settings(),
+        var process = new SimProcess(machine.host(), incarnation, statics, machine.settings(),
                 new SimProcess.Birth(id, numbers, machine.clock(), date, clock.now(), files));
+        processes.add(process);
+        return process;
     }
 }

@@ -347,6 +347,11 @@ public final class SimNode implements Node {
         return supervisor.call(function);
     }
 
+    @Override
+    public <T> Optional<T> peek(Callable<T> function) {
+        return supervisor.peek(function);
+    }
+
     /** Returns the faults of its statements; empty unless it is a database server. */
     public Optional<StatementFaults> statements() {
         return statements;

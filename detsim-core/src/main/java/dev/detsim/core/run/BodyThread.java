@@ -13,6 +13,9 @@ record BodyThread(World world, SimBody body) implements Runnable {
             world.allowContainers(sim);
             world.listing
                     .ifPresent(own -> own.addTest(body instanceof HostedBody hosted ? hosted.host() : body.getClass()));
+            if (!(body instanceof HostedBody hosted) || hosted.hasConditions()) {
+                world.invariants.copies().begin();
+            }
             body.run(sim);
             sim.end();
             world.handling.ifPresent(own -> own.bodyEnds(null));

@@ -12,6 +12,11 @@ public interface HostedBody extends SimBody {
     /** The test class. */
     Class<?> host();
 
+    /** Returns whether the test can call {@code Sim.always} and {@code Sim.eventually}, which plain tests cannot. */
+    default boolean hasConditions() {
+        return true;
+    }
+
     /** Sets what the process of this body finds: system properties, and variables of the environment. */
     default void prepare(Node node) {
         // most bodies find what every node does

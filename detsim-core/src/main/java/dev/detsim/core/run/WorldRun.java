@@ -224,6 +224,7 @@ final class WorldRun {
                 reportFullHeap();
                 return new Stuck(watched.runningThread(), new StuckError(HeapWatch.advice()));
             }
+            world.invariants.rescueBlockedCarrier();
             slow.look(watched.runningName(), world.clock.now());
             if (cutOff.expires()) {
                 world.cutOff(slow.busiestThread());

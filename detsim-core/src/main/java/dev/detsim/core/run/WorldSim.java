@@ -181,7 +181,7 @@ final class WorldSim implements Sim {
         requireNonNull(goal, "goal of eventually is [null]: expected a description of the condition");
         requireNonNull(holds, () -> "condition of eventually [" + goal + "] is [null]: expected a BooleanSupplier");
         long deadline = world.clock.now() + Span.nanos(within, () -> "timeout of eventually [" + goal + "] is");
-        Goal wanted = new Goal(goal, holds);
+        Goal wanted = new Goal(goal, holds, world.invariants.copies(), world.threads.running());
         while (!wanted.isReached()) {
             if (world.clock.now() >= deadline) {
                 throw wanted.missed(within);

@@ -57,6 +57,20 @@ public final class Baton {
         }
     }
 
+    /**
+     * Gives the baton to a new carrier, because its holder is blocked between two steps. Called from outside the world. If the old holder
+     * gets further, it does so outside the world, and must call {@link #awaitEnd}.
+     */
+    public void replaceHolder() {
+        holder.inside = null;
+        give(newCarrier());
+    }
+
+    /** Waits until the loop has ended. */
+    public void awaitEnd(DetsimCarrier me) {
+        await(me);
+    }
+
     /** The loop has ended on one carrier: the others end too. */
     public void end() {
         over = true;

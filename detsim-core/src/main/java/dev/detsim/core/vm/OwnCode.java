@@ -33,11 +33,11 @@ public final class OwnCode {
 
     /** Whether a class outside of the JDK is from a directory. */
     boolean has(String type, @Nullable ClassLoader loader) {
-        return known.computeIfAbsent(type, name -> isFromDirectory(name, loader));
+        return known.computeIfAbsent(type, name -> isFromDirectory(find(name, loader)));
     }
 
-    private static boolean isFromDirectory(String name, @Nullable ClassLoader loader) {
-        Class<?> type = find(name, loader);
+    /** Returns whether a class is from a directory, as the project's own classes are. */
+    public static boolean isFromDirectory(@Nullable Class<?> type) {
         CodeSource source = type == null ? null : type.getProtectionDomain().getCodeSource();
         return source != null && source.getLocation() != null && source.getLocation().getPath().endsWith("/");
     }

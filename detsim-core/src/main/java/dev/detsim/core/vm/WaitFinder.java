@@ -173,6 +173,13 @@ public final class WaitFinder {
                 reader -> Wait.of(t, reader, what(lock) + "the reader " + ThreadReport.name(reader), place));
     }
 
+    /** Describes a lock that one of the threads holds, with that thread; empty for any other object. */
+    public Optional<String> heldLock(@Nullable Object lock) {
+        return Optional.ofNullable(lock).flatMap(held -> Optional.ofNullable(locks.ownerOf(held))
+                .or(() -> Optional.ofNullable(READ_WRITE.isInstance(held) ? reader(held) : null))
+                .map(holder -> what(held) + ThreadReport.name(holder)));
+    }
+
     /** One of those who have a lock for reading, if the lock knows. */
     private @Nullable SimThread reader(Object lock) {
         Object first = U.getReference(lock, FIRST_READER);

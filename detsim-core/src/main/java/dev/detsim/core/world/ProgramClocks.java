@@ -10,6 +10,7 @@ import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.SeedReads;
+import dev.detsim.core.world.lifecycle.Processes;
 import org.jspecify.annotations.Nullable;
 
 /** The JDK's clocks as simulated programs read them. All times are in nanoseconds. */
@@ -21,6 +22,7 @@ final class ProgramClocks {
 
     private final StartDate date;
     private final Threads threads;
+    private final Processes processes;
     private final Stepper stepper;
     private final SchedulingPoints points;
     private final SeedReads seedReads;
@@ -30,7 +32,8 @@ final class ProgramClocks {
     private final @Nullable WorkTime work;
 
     ProgramClocks(RunOptions options, StartDate date, Threads threads, Stepper stepper, SchedulingPoints points,
-            SeedReads seedReads) {
+            SeedReads seedReads, Processes processes) {
+        this.processes = processes;
         this.seedReads = seedReads;
         this.date = date;
         this.threads = threads;
@@ -56,12 +59,12 @@ final class ProgramClocks {
             return DetsimWorld.EPOCH_MILLIS * 1_000_000;
         }
         date.ask();
-        return wallClockAt(reader, now);
+        return wallClockAt(now);
     }
 
     /** Returns the wall clock of the caller's node for a driver. Unlike a read by the program, this takes no time. */
     long peekWallClock() {
-        return wallClockAt(threads.running(), stepper.clock.now() + workNanos() / JIFFY * JIFFY);
+        return wallClockAt(stepper.clock.now() + workNanos() / JIFFY * JIFFY);
     }
 
     /** Notes that the program sees this time since 1970, such as that of a file. */
@@ -69,8 +72,8 @@ final class ProgramClocks {
         date.show(time);
     }
 
-    private long wallClockAt(@Nullable SimThread reader, long now) {
-        return date.at(reader == null ? now : reader.process.clock().at(now));
+    private long wallClockAt(long now) {
+        return date.at(processes.current().clock().at(now));
     }
 
     /** Charges a read of the clock, and returns the virtual time. */

@@ -46,6 +46,11 @@ record OrderProbe(Class<?> type, List<String> names, Map<String, String> paramet
     }
 
     @Override
+    public boolean hasConditions() {
+        return false;
+    }
+
+    @Override
     public void prepare(Node node) {
         OuterSettings.OF_THIS_JVM.handTo(node);
     }

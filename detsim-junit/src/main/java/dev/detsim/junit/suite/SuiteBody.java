@@ -43,6 +43,11 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
     }
 
     @Override
+    public boolean hasConditions() {
+        return false;
+    }
+
+    @Override
     public void prepare(Node node) {
         OuterSettings.OF_THIS_JVM.handTo(node);
     }

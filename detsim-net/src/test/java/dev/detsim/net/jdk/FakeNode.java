@@ -138,6 +138,11 @@ public record FakeNode(String name) implements Node {
     }
 
     @Override
+    public <T> Optional<T> peek(Callable<T> function) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
     public Optional<Exit> exit() {
         throw new UnsupportedOperationException();
     }

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.InvariantViolation;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.vm.SimThread;
+import dev.detsim.core.vm.Snapshot;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.Outcome;
@@ -27,7 +28,17 @@ public final class Invariants {
     private boolean endsTest;
     private boolean isTearingDown;
 
-    private record Invariant(String name, int every, BooleanSupplier holds) {
+    /** The invariant that is being evaluated, or null. The watchdog reads it. */
+    private @Nullable Invariant evaluating;
+    /** The failure of an invariant whose carrier was replaced. */
+    private volatile @Nullable Throwable blocked;
+
+    /** Takes a carrier out of the loop after it was replaced. */
+    static final class Replaced extends Error {
+        private static final long serialVersionUID = 1L;
+    }
+
+    private record Invariant(String name, int every, BooleanSupplier holds, ConditionReads reads) {
         /** Avoids the division for the usual periods, because this runs after every step. */
         boolean isDueAt(long step) {
             return (Integer.bitCount(every) == 1 ? step & (every - 1) : step % every) == 0;
@@ -47,8 +58,46 @@ public final class Invariants {
             throw new IllegalArgumentException("check interval of invariant [" + name + "] is [" + every + "] steps:"
                     + " expected 1 or more");
         }
-        all.add(new Invariant(requireNonNull(name, "invariant name is [null]: expected a description"), every,
-                requireNonNull(holds, () -> "invariant [" + name + "] is [null]: expected a condition")));
+        requireNonNull(name, "invariant name is [null]: expected a description");
+        requireNonNull(holds, () -> "invariant [" + name + "] is [null]: expected a condition");
+        all.add(new Invariant(name, every, holds, processes.copies.readsOf("invariant [" + name + "]", holds)));
+    }
+
+    /**
+     * Lets another carrier end the run if an invariant waits for a lock that a thread of this world holds. That thread cannot run, so the
+     * state is stable. The watchdog calls this, because the VM has no hook for a blocked platform thread.
+     */
+    public void rescueBlockedCarrier() {
+        DetsimCarrier carrier = stepper.baton.holder();
+        if (carrier.getState() == Thread.State.RUNNABLE || evaluating == null || blocked != null) {
+            return;
+        }
+        long progress = stepper.progress();
+        Invariant invariant = evaluating;
+        Snapshot seen = Snapshot.of(carrier);
+        if (invariant != null && seen != null && seen.waitsFor() != null) {
+            BlockedRead wait = BlockedRead.of(threads, seen);
+            if (wait.lock().isPresent() && stepper.progress() == progress && !carrier.worksForTheJvm()) {
+                blocked = wait.error(invariant.reads.name());
+                processes.abandonPeek();
+                stepper.baton.replaceHolder();
+            }
+        }
+    }
+
+    /** Fails the run if the calling carrier has replaced a blocked one, and returns whether it has. */
+    boolean failIfBlocked() {
+        Throwable failure = blocked;
+        if (failure == null || outcome.hasEnded()) {
+            return false;
+        }
+        outcome.fail(failure);
+        return true;
+    }
+
+    /** Returns the watcher of the static fields that conditions read. */
+    public StaticCopies copies() {
+        return processes.copies;
     }
 
     boolean isEmpty() {
@@ -101,10 +150,18 @@ public final class Invariants {
 
     /** After teardown, a condition may throw only because its fixture is closed or null; then only assertions count. */
     private @Nullable Throwable violation(Invariant invariant, boolean isTornDown) {
+        Throwable violation;
+        evaluating = invariant;
         try {
-            return invariant.holds.getAsBoolean() ? null : new InvariantViolation(invariant.name, checked);
+            violation = invariant.reads.evaluate(invariant.holds) ? null : new InvariantViolation(invariant.name, checked);
         } catch (Throwable e) {
-            return isTornDown && e instanceof Exception ? null : new InvariantViolation(invariant.name, checked, e);
+            violation = isTornDown && e instanceof Exception ? null : new InvariantViolation(invariant.name, checked, e);
         }
+        evaluating = null;
+        if (blocked != null) {
+            throw new Replaced();
+        }
+        invariant.reads.evaluated(false);
+        return violation == null ? null : invariant.reads.misread().<Throwable>map(error -> error).orElse(violation);
     }
 }

@@ -44,8 +44,12 @@ public final class Lifecycle {
                 setUp.run();
                 body = nodes.startBody(main);
                 carrier.exitWorld();
+            } else if (invariants.failIfBlocked()) {
+                afterStep();
             }
             stepper.loop(carrier);
+        } catch (Invariants.Replaced _) {
+            stepper.baton.awaitEnd(carrier);
         } catch (Throwable e) {
             outcome.fail(new IllegalStateException("the simulation itself failed: " + Causes.told(e), e));
         }
@@ -60,6 +64,7 @@ public final class Lifecycle {
             }
             return;
         }
+        processes.checkReads();
         if (isRunning()) {
             invariants.checkAfterStep();
             if (progress.isOverTime()) {
@@ -98,6 +103,9 @@ public final class Lifecycle {
     private void end() {
         invariants.checkAtEnd();
         processes.checkDeadlocks();
+        if (outcome.failure() == null) {
+            processes.copies.misread().ifPresent(outcome::fail);
+        }
         lastCheck.run();
         progress.missedPlace().ifPresent(outcome::fail); // It comes last, because a corpus does not count it as a failure.
         outcome.end();

@@ -10,11 +10,18 @@ import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.Outcome;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The operations on a world's processes: finding the caller's process, starting threads, pausing and killing. */
 public final class Processes {
+    /** The reads of {@code Node.peek}. */
+    public final Peeks peeks;
+    /** The static fields that conditions read. */
+    public final StaticCopies copies;
+    private final List<SimProcess> live = new ArrayList<>();
     private final Threads threads;
     private final Stepper stepper;
     private final Outcome outcome;
@@ -26,6 +33,18 @@ public final class Processes {
         this.threads = threads;
         this.stepper = stepper;
         this.outcome = outcome;
+        peeks = new Peeks(threads, this);
+        copies = new StaticCopies(this);
+    }
+
+    /** Notes a new process. */
+    public void add(SimProcess process) {
+        live.add(process);
+    }
+
+    /** Returns the processes that have not been killed. */
+    List<SimProcess> live() {
+        return live;
     }
 
     /** Sets the process of the test body. Call once, before the world starts. */
@@ -48,7 +67,7 @@ public final class Processes {
     public <T> T spawnIn(SimProcess process, Supplier<T> action) {
         SimProcess before = spawning;
         DetsimCarrier carrier = DetsimCarrier.current();
-        boolean inLoop = carrier.current == null;
+        boolean inLoop = carrier.current == null && carrier.inside == null;
         DetsimHolderTable caller = inLoop ? carrier.enterWorld(process.statics()) : process.statics().enter();
         spawning = process;
         try {
@@ -66,7 +85,9 @@ public final class Processes {
     public void kill(SimProcess process) {
         if (!outcome.hasEnded()) {
             checkDeadlocks();
+            copies.compare();
         }
+        live.remove(process);
         process.end();
         stepper.unwinder.kill(process);
         if (!outcome.hasEnded()) {
@@ -79,6 +100,21 @@ public final class Processes {
             }
             stepper.unwinder.endIfDead(caller);
         }
+    }
+
+    /** Fails the run if the last step has ended inside a peek, and compares the static fields that conditions have read. */
+    void checkReads() {
+        IllegalStateException wait = peeks.waitError();
+        if (wait != null) {
+            spawning = null;
+            outcome.fail(wait);
+        }
+        copies.afterStep();
+    }
+
+    /** Forgets the peek of an invariant that will not return. */
+    void abandonPeek() {
+        spawning = null;
     }
 
     /** Fails the run if some threads are deadlocked, even while others still run. A kill would destroy the evidence. */
