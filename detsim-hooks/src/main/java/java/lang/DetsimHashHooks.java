@@ -1,5 +1,7 @@
 package java.lang;
 
+import jdk.internal.vm.annotation.ForceInline;
+
 /** The hooks of {@code hashCode} and {@code System.identityHashCode}. */
 public final class DetsimHashHooks {
     private DetsimHashHooks() {
@@ -50,6 +52,23 @@ public final class DetsimHashHooks {
     public static long salt(long real) {
         DetsimWorld w = DetsimWorld.current();
         return w == null ? real : w.identifiers.salt(real);
+    }
+
+    /** Result of {@code HashMap.hash} in the map itself. */
+    @ForceInline
+    public static int inMap(int hash, Object map) {
+        return DetsimHashMaps.salted(hash, map);
+    }
+
+    /** The same in its key set or entry set. */
+    public static int inView(int hash, Object view) {
+        return DetsimHashMaps.salted(hash, DetsimHashMaps.mapOf(view));
+    }
+
+    /** Head of {@code HashMap.afterNodeInsertion}, which {@code LinkedHashMap} overrides. */
+    @ForceInline
+    public static void inserted(Object map) {
+        DetsimHashMaps.inserted(map);
     }
 
     /** Whether they iterate backwards. */

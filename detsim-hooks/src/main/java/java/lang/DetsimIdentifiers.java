@@ -16,4 +16,7 @@ public abstract class DetsimIdentifiers {
 
     /** Returns the 32 bits that order immutable sets, or {@code shared} in a class initializer, whose sets outlive the process. */
     public abstract long salt(long shared);
+
+    /** Returns 32 bits that order a {@code HashMap} of enum constants or classes, or -1 unless the project's own code is filling it. */
+    public abstract long mapSalt();
 }

@@ -35,6 +35,11 @@ final class Flow {
         return new Flow(method.instructions.toArray(), new Analyzer<>(new Kinds()).analyze(owner, method));
     }
 
+    /** Returns whether a call makes a {@code Set.of} or {@code Map.of}, whose order each process chooses for itself. */
+    static boolean isTable(MethodInsnNode call) {
+        return TABLES.contains(call.owner) && !call.name.equals("entry");
+    }
+
     /** The state before an instruction, or null if it is never reached. */
     @Nullable
     Frame<BasicValue> before(int i) {
@@ -132,7 +137,7 @@ final class Flow {
 
     /** The values that are hashed and not plain: elements of sets, and keys, which are every other argument. */
     private static List<Kind> hashed(AbstractInsnNode i, Frame<BasicValue> frame, List<Kind> inArrays) {
-        if (!(i instanceof MethodInsnNode call) || !TABLES.contains(call.owner) || call.name.equals("entry")) {
+        if (!(i instanceof MethodInsnNode call) || !isTable(call)) {
             return List.of();
         }
         List<Kind> arguments = arguments(call, frame);

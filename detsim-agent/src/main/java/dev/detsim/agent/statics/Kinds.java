@@ -70,12 +70,12 @@ final class Kinds extends BasicInterpreter {
         };
     }
 
-    /** The kind of a call's result: if all arguments are plain, so is the result. */
+    /** The kind of a call's result: if all arguments are plain, so is the result, unless its order differs between processes. */
     private @Nullable BasicValue result(MethodInsnNode call, List<? extends BasicValue> values) {
         BasicValue declared = newValue(Type.getReturnType(call.desc));
         boolean isForeign =
                 PureMembers.isJdk(call.owner) && declared instanceof Kind kind && kind.form() == Kind.Form.FOREIGN;
-        return !isForeign ? declared
+        return !isForeign || Flow.isTable(call) ? declared
                 : values.stream().allMatch(v -> !v.isReference() || v.equals(Kind.PLAIN)) ? Kind.PLAIN : Kind.FOREIGN;
     }
 

@@ -8,7 +8,6 @@ import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
-import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.Transfer;
@@ -42,18 +41,19 @@ public interface DriverContext {
     /** The program is shown the time of a file, in nanoseconds since 1970. */
     void showTime(long time);
 
-    /** Notes that the program sees something that the seed has chosen, other than a time. */
-    default void seedDecides(SeedInput input) {
-    }
-
     /**
      * Has the loop run {@code action} in {@code delay} nanoseconds of virtual time, between two steps. The action must not
      * block and has no current process. Actions run in the order of (deadline, sequence).
      */
     TimerEntry after(long delay, Runnable action);
 
-    /** A stream of random numbers of its own for {@code purpose}; the same for the same seed. */
+    /** A stream of random numbers of its own for {@code purpose}; the same for the same seed. Each number counts as an input of the program. */
     Draws draws(String purpose);
+
+    /** Does the same for choices that a program can notice only by a clock or a second thread. */
+    default Draws drawsForTiming(String purpose) {
+        return draws(purpose);
+    }
 
     /** Folds a value into the hash of the run. */
     void fold(Kind kind, long value);

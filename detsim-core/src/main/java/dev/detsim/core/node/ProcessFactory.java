@@ -10,6 +10,7 @@ import dev.detsim.core.process.ProcessId;
 import dev.detsim.core.process.Region;
 import dev.detsim.core.process.Settings;
 import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.NodeClock;
 import dev.detsim.core.time.StartDate;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The factory for the processes of a world. It chooses each process's id and limit of open files from the seed. */
 public final class ProcessFactory {
-    private final long key;
     private final Region region;
     private final List<Settings> settings = new ArrayList<>();
     private final StartDate date;
@@ -37,8 +37,7 @@ public final class ProcessFactory {
     public ProcessFactory(RunPlan plan, StartDate date, Clock clock, Threads threads, Processes processes,
             EventLog events,
             @Nullable String testClass) {
-        key = plan.key();
-        region = plan.settings().get(PlanSettings.Option.LOCALE).isPresent() ? Region.USUAL : Region.drawn(key);
+        region = plan.settings().get(PlanSettings.Option.LOCALE).isPresent() ? Region.USUAL : Region.drawn(threads.seed.read(SeedInput.MACHINE));
         this.date = date;
         this.clock = clock;
         this.threads = threads;
@@ -74,6 +73,7 @@ public final class ProcessFactory {
     /** Creates a process of a node; {@code incarnation} is 1 for the node's first process. */
     SimProcess newProcess(Machine machine, int incarnation) {
         String node = machine.host().name();
+        long key = threads.seed.read(SeedInput.MACHINE);
         DetsimHolderTable statics = bodyStatics.beside();
         ProcessId id = ProcessId.drawn(key, machine.host().number(), incarnation,
                 () -> events.add(Kind.PROCESS, node, () -> "sees process ID 1, as in a container"));

@@ -20,6 +20,7 @@ import dev.detsim.core.time.Clock;
 import dev.detsim.core.time.NodeClock;
 import dev.detsim.core.time.Span;
 import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.RunLog;
 import dev.detsim.core.world.lifecycle.Processes;
@@ -344,12 +345,20 @@ public final class SimNode implements Node {
 
     @Override
     public <T> T call(Callable<T> function) throws Exception {
+        threads.checkInside("node [" + name() + "]");
+        SimThread caller = threads.running();
+        if (caller == null || caller.isPeeking) {
+            throw new IllegalStateException("call of node [" + name() + "] would wait inside an invariant or a peek:"
+                    + " use peek(...) to read the node's state there");
+        }
         return supervisor.call(function);
     }
 
     @Override
     public <T> Optional<T> peek(Callable<T> function) {
-        return supervisor.peek(function);
+        threads.checkInside("node [" + name() + "]");
+        requireNonNull(function, () -> "peek at node [" + name() + "] is [null]: expected a function");
+        return supervisor.process().filter(SimProcess::alive).flatMap(process -> processes.peeks.at(process, function));
     }
 
     /** Returns the faults of its statements; empty unless it is a database server. */

@@ -364,26 +364,14 @@ final class Supervisor {
     }
 
     <T> T call(Callable<T> function) throws Exception {
-        checkHere();
         requireNonNull(function, () -> "call of node [" + host.name() + "] is [null]: expected a function");
         if (!isRunning()) {
             throw new IllegalStateException("node [" + host.name() + "] is not running: call start() before call(...)");
-        }
-        SimThread caller = threads.running();
-        if (caller == null || caller.isPeeking) {
-            throw new IllegalStateException("call of node [" + host.name() + "] would wait inside an invariant or a peek:"
-                    + " use peek(...) to read the node's state there");
         }
         NodeCall<T> call = new NodeCall<>(function);
         SimThread t = startThread(call, "call");
         t.facade().join();
         return call.result(host.name());
-    }
-
-    <T> Optional<T> peek(Callable<T> function) {
-        checkHere();
-        requireNonNull(function, () -> "peek at node [" + host.name() + "] is [null]: expected a function");
-        return isRunning() ? processes.peeks.at(current(), function) : Optional.empty();
     }
 
     /** Records a change of the node in the trace and as an event. */

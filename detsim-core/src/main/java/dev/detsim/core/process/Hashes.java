@@ -1,24 +1,26 @@
 package dev.detsim.core.process;
 
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.random.Seed;
 import java.util.HashMap;
 import java.util.Map;
 
 /** Identity hashes of a process: f(process, class, n-th of its class). */
 final class Hashes {
-    private final long process;
+    private final Seed process;
     private final Map<Class<?>, Stream> streams = new HashMap<>();
 
     /** The hashes of the process with this key. */
-    Hashes(long process) {
+    Hashes(Seed process) {
         this.process = process;
     }
 
     /** The hash of the next object of the class: positive, 31 bits. */
     int next(Class<?> type) {
+        long key = process.readForHash(type);
         Stream s = streams.get(type);
         if (s == null) {
-            s = new Stream(new Draws(process, type.getName()).next());
+            s = new Stream(new Draws(key, type.getName()).next());
             streams.put(type, s);
         }
         return positive(Draws.mix(s.key + ++s.count * 0x9E3779B97F4A7C15L));

@@ -1,6 +1,8 @@
 package dev.detsim.core.process;
 
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.random.Seed;
+import dev.detsim.core.random.SeedInput;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -14,23 +16,23 @@ public final class Numbers {
     private static final AtomicLong PROCESSES = new AtomicLong();
     /** Tells the process from all others of the JVM. */
     private final long process = PROCESSES.incrementAndGet();
-    private final long key;
+    private final Seed seed;
     private final Hashes hashes;
     private final ThreadIds threadIds = new ThreadIds(DetsimThreads.idBase(process));
     private final Map<String, Integer> counters = new TreeMap<>();
-    private final long salt;
+    private final Seed salt;
     private int threads;
 
     /** The numbers of the {@code run}-th process of a node. */
-    public Numbers(long seed, String node, int run) {
-        key = Draws.mix(new Draws(seed, "node " + node).next() + run);
-        hashes = new Hashes(key);
-        salt = new Draws(key, "sets").next() >>> 32;
+    public Numbers(Seed world, String node, int run) {
+        seed = world.derive(key -> Draws.mix(new Draws(key, "node " + node).next() + run));
+        hashes = new Hashes(seed);
+        salt = seed.derive(key -> new Draws(key, "sets").next() >>> 32);
     }
 
     /** 32 bits for the order of {@code Set.of} and {@code Map.of}. */
     public long salt() {
-        return salt;
+        return salt.read(SeedInput.HASH_ORDER);
     }
 
     /** Whether the VM knows a thread of this process by this id. */
@@ -44,8 +46,8 @@ public final class Numbers {
     }
 
     /** The key of the random streams of a thread. */
-    public long keyOf(int thread) {
-        return Draws.mix(key + thread);
+    public Seed keyOf(int thread) {
+        return seed.derive(key -> Draws.mix(key + thread));
     }
 
     /** The id of a new thread: unique in the JVM, as the VM takes it for the owner of monitors. */

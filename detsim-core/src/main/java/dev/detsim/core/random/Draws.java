@@ -1,11 +1,14 @@
 package dev.detsim.core.random;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A stream of random numbers that belongs to one purpose: one more draw from it moves no other stream. SplitMix64
  * (Steele, Lea, Flood 2014).
  */
 public final class Draws {
     private static final long GAMMA = 0x9E3779B97F4A7C15L;
+    private final @Nullable Runnable onUse;
     private long state;
 
     /** The stream of {@code purpose} under the root seed. */
@@ -20,11 +23,19 @@ public final class Draws {
 
     /** The stream that begins with {@code key}, already a mix of seed and purpose. */
     public Draws(long key) {
+        this(key, (Runnable) null);
+    }
+
+    Draws(long key, @Nullable Runnable onUse) {
+        this.onUse = onUse;
         state = mix(key);
     }
 
     /** The next 64 bits. */
     public long next() {
+        if (onUse != null) {
+            onUse.run();
+        }
         state += GAMMA;
         return mix(state);
     }

@@ -3,8 +3,8 @@ package dev.detsim.core.run;
 import dev.detsim.EscapeError;
 import dev.detsim.InvariantViolation;
 import dev.detsim.api.Surroundings;
+import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.trace.CounterNames;
-import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.world.World;
 import dev.detsim.core.world.handling.ErrorHandling;
 import java.lang.StackWalker.StackFrame;
@@ -26,7 +26,6 @@ final class WorldSurroundings extends Surroundings {
     @Override
     protected boolean buggify() {
         if (World.of(DetsimWorld.current()) instanceof World world && !world.hooks().isInitializing()) {
-            world.log.seedReads.add(SeedInput.RANDOM);
             return world.choices.buggify(site());
         }
         return false;

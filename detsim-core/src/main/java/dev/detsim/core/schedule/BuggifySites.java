@@ -1,6 +1,8 @@
 package dev.detsim.core.schedule;
 
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.random.Seed;
+import dev.detsim.core.random.SeedInput;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -11,15 +13,15 @@ import java.util.TreeMap;
 public final class BuggifySites {
     private static final double ENABLED = 0.25;
     private static final double FIRES = 0.25;
-    private final long key;
+    private final Seed seed;
     private final Map<String, Site> sites = new TreeMap<>();
 
     private record Site(Draws draws, boolean enabled) {
     }
 
-    /** Drawn by {@code key}, the key of a plan. */
-    public BuggifySites(long key) {
-        this.key = key;
+    /** Creates the sites of the run with this seed. */
+    public BuggifySites(Seed seed) {
+        this.seed = seed;
     }
 
     /** Whether a place fires now. */
@@ -29,7 +31,7 @@ public final class BuggifySites {
     }
 
     private Site draw(String place) {
-        Draws draws = new Draws(key, "buggify/" + place);
+        Draws draws = seed.draws("buggify/" + place, SeedInput.RANDOM);
         return new Site(draws, draws.chance(ENABLED));
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.core.trace;
 
+import dev.detsim.core.random.SeedInput;
 import java.util.Set;
 
 /**

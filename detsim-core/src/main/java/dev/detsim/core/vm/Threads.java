@@ -3,6 +3,7 @@ package dev.detsim.core.vm;
 import dev.detsim.core.process.Numbers;
 import dev.detsim.core.process.SimProcess;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.random.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,8 @@ public final class Threads {
     /** The monitors of the class loaders that these threads have created. */
     public final LoadingLocks loadingLocks = new LoadingLocks(this);
     private DetsimWorld world;
-    private final long seed;
+    /** The source of all that the seed decides, except the schedule. */
+    public final Seed seed;
     /** The numbers of all processes that there were. */
     private final List<Numbers> numbers = new ArrayList<>();
     /** Who was found to own the monitor for which a thread waited last: many threads mostly wait for one. */
@@ -31,8 +33,8 @@ public final class Threads {
     private boolean launching;
 
     /** No threads yet. */
-    public Threads(long seed) {
-        this.seed = seed;
+    public Threads(long key) {
+        seed = new Seed(key);
     }
 
     /** Sets the world that the JVM knows these threads by. Call once, before the first thread is created. */
@@ -110,8 +112,8 @@ public final class Threads {
         forEach(t -> t.restartRandomStreams(episodeKey("thread " + t.state.id())));
     }
 
-    private long episodeKey(String thread) {
-        return Draws.key(seed, thread + " in episode " + episode);
+    private Seed episodeKey(String thread) {
+        return seed.derive(key -> Draws.key(key, thread + " in episode " + episode));
     }
 
     /** Makes the vehicle of a platform thread and starts it. */

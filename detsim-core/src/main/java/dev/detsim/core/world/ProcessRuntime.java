@@ -5,13 +5,14 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.core.command.Commands;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.trace.Kind;
-import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.EventLog;
 import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.injection.Choices;
 import dev.detsim.core.world.lifecycle.Nodes;
 import dev.detsim.core.world.lifecycle.Processes;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class ProcessRuntime extends DetsimRuntime {
     private static final String PARALLELISM = "java.util.concurrent.ForkJoinPool.common.parallelism";
     private static final String LOGGERS = "java/util/logging/";
-    private final int processors;
+    private final Choices choices;
     private final Threads threads;
     private final Stepper stepper;
     private final Processes processes;
@@ -36,12 +37,12 @@ final class ProcessRuntime extends DetsimRuntime {
     final Referents referents = new Referents();
     private boolean reportedProcessors;
 
-    ProcessRuntime(int processors, Threads threads, Stepper stepper, Processes processes, Nodes nodes,
+    ProcessRuntime(Choices choices, Threads threads, Stepper stepper, Processes processes, Nodes nodes,
             EventLog events, Escapes escapes, RunLog log) {
         this.log = log;
         loaderWarnings = new LoaderWarnings(log);
         this.escapes = escapes;
-        this.processors = processors;
+        this.choices = choices;
         this.threads = threads;
         this.stepper = stepper;
         this.processes = processes;
@@ -51,19 +52,19 @@ final class ProcessRuntime extends DetsimRuntime {
 
     @Override
     public int processors() {
-        return processors;
+        return choices.processorsForTiming;
     }
 
     /** Also records an unusual number as an event, the first time that the program sees it. */
     @Override
     public int availableProcessors() {
-        log.seedReads.addUnlessOfJUnit(SeedInput.MACHINE);
-        if (!reportedProcessors && processors != RunPlan.USUAL_PROCESSORS) {
+        int count = choices.processors.get();
+        if (!reportedProcessors && count != RunPlan.USUAL_PROCESSORS) {
             reportedProcessors = true;
             events.add(Kind.PROCESS, processes.current().host().name(),
-                    () -> "sees " + processors + (processors == 1 ? " processor" : " processors"));
+                    () -> "sees " + count + (count == 1 ? " processor" : " processors"));
         }
-        return processors;
+        return count;
     }
 
     @Override
@@ -76,7 +77,7 @@ final class ProcessRuntime extends DetsimRuntime {
         log.seedReads.add(SeedInput.MACHINE);
         SimProcess process = processes.current();
         if (process.pool() == null) {
-            int wanted = Integer.getInteger(PARALLELISM, Math.max(1, processors - 1));
+            int wanted = Integer.getInteger(PARALLELISM, Math.max(1, choices.processors.get() - 1));
             var pool = DetsimPoolHooks.configured(DetsimPoolHooks.newCommonPool(Math.max(0, wanted)));
             if (process.pool() == null) { // The constructor of a factory or handler may have let another thread run.
                 process.pool(pool);
@@ -173,7 +174,7 @@ final class ProcessRuntime extends DetsimRuntime {
 
     /** Creates the simulated thread for a new virtual thread of the calling process. */
     SimThread adopt(Thread vehicle, Runnable target) {
-        SimThread thread = threads.adopt(vehicle, target, processes.current(), processors);
+        SimThread thread = threads.adopt(vehicle, target, processes.current(), processors());
         stepper.created(thread);
         return thread;
     }

@@ -3,14 +3,14 @@ package dev.detsim.core.world;
 import dev.detsim.core.plan.Limit;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.process.Uptime;
+import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.schedule.CpuTime;
 import dev.detsim.core.time.StartDate;
-import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
-import dev.detsim.core.world.diagnostics.SeedReads;
 import dev.detsim.core.world.lifecycle.Processes;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The JDK's clocks as simulated programs read them. All times are in nanoseconds. */
@@ -25,21 +25,19 @@ final class ProgramClocks {
     private final Processes processes;
     private final Stepper stepper;
     private final SchedulingPoints points;
-    private final SeedReads seedReads;
     /** The initial value of {@code System.nanoTime}. It is equal on all nodes, so that a test can compare their readings. */
-    private final long uptime;
+    private final Supplier<Long> uptime;
     /** Null unless the run lifts {@link Limit#NO_WORK_TIME}. */
     private final @Nullable WorkTime work;
 
     ProgramClocks(RunOptions options, StartDate date, Threads threads, Stepper stepper, SchedulingPoints points,
-            SeedReads seedReads, Processes processes) {
+            Processes processes) {
         this.processes = processes;
-        this.seedReads = seedReads;
         this.date = date;
         this.threads = threads;
         this.stepper = stepper;
         this.points = points;
-        uptime = Uptime.drawn(options.plan().key());
+        uptime = threads.seed.choose(SeedInput.CLOCK, Uptime::drawn);
         work = options.lifted().contains(Limit.NO_WORK_TIME) ? new WorkTime() : null;
     }
 
@@ -47,8 +45,7 @@ final class ProgramClocks {
     long nanoTime() {
         SimThread reader = threads.running();
         long now = read(reader);
-        seedReads.addUnlessOfJUnit(SeedInput.CLOCK);
-        return isInitializing(reader) ? INITIALIZER_NANOS : uptime + now;
+        return isInitializing(reader) ? INITIALIZER_NANOS : uptime.get() + now;
     }
 
     /** Reads the time since 1970. */

@@ -14,13 +14,13 @@ import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.process.ErrorClock;
 import dev.detsim.core.process.ProcessKilled;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Operation;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
-import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.trace.ThreadStack;
 import dev.detsim.core.trace.TraceEvent.Reach;
@@ -118,11 +118,6 @@ final class WorldContext implements DriverContext {
     }
 
     @Override
-    public void seedDecides(SeedInput input) {
-        log.seedReads.add(input);
-    }
-
-    @Override
     public long wallClock() {
         return clocks.peekWallClock();
     }
@@ -134,7 +129,12 @@ final class WorldContext implements DriverContext {
 
     @Override
     public Draws draws(String purpose) {
-        return new Draws(options.plan().key(), purpose);
+        return threads.seed.draws(purpose, SeedInput.IO);
+    }
+
+    @Override
+    public Draws drawsForTiming(String purpose) {
+        return new Draws(threads.seed.forTiming(), purpose);
     }
 
     @Override

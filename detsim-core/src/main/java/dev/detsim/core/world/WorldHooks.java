@@ -3,10 +3,10 @@ package dev.detsim.core.world;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.process.SimProcess;
+import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Point;
-import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.vm.HasInbox;
 import dev.detsim.core.vm.Inbox;
 import dev.detsim.core.vm.SimThread;
@@ -205,7 +205,6 @@ final class WorldHooks extends DetsimWorld implements HasInbox {
         if (thread == null) {
             throw new IllegalStateException("an invariant must not use random numbers: it may only read state");
         }
-        log.seedReads.add(SeedInput.RANDOM);
         long bits = thread.draw(purpose);
         log.fold(thread, Kind.DRAW, bits);
         return bits;

@@ -234,7 +234,6 @@ final class PathCalls implements DetsimPathCalls {
 
     @Override
     public @Nullable String readdir(int handle) {
-        disks.showsOrderOfNames();
         OpenBy<Iterator<String>> open = streams.get(handle);
         return open != null && open.what().hasNext() ? open.what().next() : null;
     }

@@ -1,14 +1,12 @@
 package dev.detsim.fs.model;
 
 import dev.detsim.DiskProfile;
-import dev.detsim.core.random.Draws;
 import dev.detsim.fs.model.Device.Stream;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.IntSupplier;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +24,7 @@ public final class Disk {
     final PageStore store;
     private final HostTree host;
     private final Directory root;
-    private final long hashSeed;
+    private final LongSupplier hashSeed;
     /** {@code /dev/shm}, a file system in memory. */
     private final Directory memory = new Directory(FIRST_NUMBER - 1, 01777, Overlay.HOST_TIME, null);
     private UnsyncedChanges unsynced = new UnsyncedChanges(CrashRules.of(DiskProfile.EXT4));
@@ -35,7 +33,7 @@ public final class Disk {
     private @Nullable IntSupplier veto;
 
     /** A disk over {@code host}; {@code random} is what the random devices read, and the order of names follows from a seed. */
-    public Disk(HostTree host, PageStore store, Stream random, long hashSeed) {
+    public Disk(HostTree host, PageStore store, Stream random, LongSupplier hashSeed) {
         this.store = store;
         this.host = host;
         this.hashSeed = hashSeed;
@@ -193,13 +191,7 @@ public final class Disk {
             return Found.failed(-Errno.ENOTDIR);
         }
         return Credentials.permit(directory, Credentials.READ)
-                ? Found.of(hashed(directory.names())) : Found.failed(-Errno.EACCES);
-    }
-
-    /** As ext4 lists them, by hashes with a seed of the disk: what is made or removed does not change the order of the rest. */
-    private List<String> hashed(Set<String> names) {
-        Comparator<String> byHash = Comparator.comparingLong(name -> Draws.mix(Draws.key(hashSeed, name)));
-        return names.stream().sorted(byHash.thenComparing(Comparator.naturalOrder())).toList();
+                ? Found.of(NameOrder.of(directory.names(), hashSeed)) : Found.failed(-Errno.EACCES);
     }
 
     /** {@code readlink(2)}. */

@@ -49,7 +49,7 @@ class DrivesTreeTest {
             return n;
         }
     };
-    private final Disk disk = new Disk(new DrivesTree(MACHINE, List.of("C:")), Page::onHeap, _ -> {}, 0);
+    private final Disk disk = new Disk(new DrivesTree(MACHINE, List.of("C:")), Page::onHeap, _ -> {}, () -> 0);
 
     @Test
     void drivesAreDirectoriesBesideThoseOfLinux() {

@@ -42,7 +42,7 @@ class SpillingStoreTest {
     }
 
     private static Disk disk(PageStore pages) {
-        return new Disk(HostTree.EMPTY, pages, _ -> {}, 1);
+        return new Disk(HostTree.EMPTY, pages, _ -> {}, () -> 1);
     }
 
     private static OpenFile open(Disk disk, String path) {

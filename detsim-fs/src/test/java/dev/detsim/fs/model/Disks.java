@@ -11,7 +11,7 @@ final class Disks {
     }
 
     static Disk empty() {
-        return new Disk(HostTree.EMPTY, Page::onHeap, _ -> {}, 1);
+        return new Disk(HostTree.EMPTY, Page::onHeap, _ -> {}, () -> 1);
     }
 
     static OpenFile open(Disk disk, String path, int flags) {

@@ -1,7 +1,7 @@
 package dev.detsim.runner.sweep;
 
 import dev.detsim.RunResult;
-import dev.detsim.core.trace.SeedInput;
+import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.trace.SurveyResult;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,9 @@
 package dev.detsim.core.world.diagnostics;
 
 import dev.detsim.core.process.RealMode;
+import dev.detsim.core.random.Seed;
+import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.trace.ProgramFrames;
-import dev.detsim.core.trace.SeedInput;
 import dev.detsim.core.trace.SurveyResult;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
@@ -14,12 +15,12 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records which of the values that follow from the seed a program has seen.
+ * Records which of the values that follow from the seed a program has seen. The run's {@link Seed} reports each value that it gives out.
  *
  * <p>The seed also chooses delays and the speeds of nodes and disks. A program with one thread can notice those only through a clock.
  * JUnit reads clocks and hash codes in every run, and its results do not depend on them. Such a read counts only if other code is on the stack.
  */
-public final class SeedReads {
+public final class SeedReads implements Seed.Recorder {
     private static final StackWalker STACK =
             StackWalker.getInstance(Set.of(Option.SHOW_HIDDEN_FRAMES, Option.RETAIN_CLASS_REFERENCE));
 
@@ -33,6 +34,18 @@ public final class SeedReads {
     SeedReads(boolean isEnabled, Threads threads) {
         this.isEnabled = isEnabled;
         this.threads = threads;
+        if (isEnabled) {
+            threads.seed.recordTo(this);
+        }
+    }
+
+    @Override
+    public void read(SeedInput input, @Nullable Class<?> hashed) {
+        switch (input) {
+            case CLOCK, MACHINE -> addUnlessOfJUnit(input);
+            case HASH_ORDER -> addHash(hashed);
+            case THREADS, RANDOM, IO -> add(input);
+        }
     }
 
     /** Notes an input that counts whichever code uses it. */
@@ -51,18 +64,12 @@ public final class SeedReads {
 
     /**
      * Notes that an object gets its identity hash code. The program could later read that code without a hook, if it has the object.
-     * It never gets JUnit's objects, or the streams that the JDK tracks while JUnit reads a jar.
+     * It never gets JUnit's objects, or the streams that the JDK tracks while JUnit reads a jar. Without a type, a set such as
+     * {@code Set.of} is listed. JUnit may do that with a test's arguments, but detsim does not.
      */
-    public void addHash(Class<?> type) {
-        if (isNew(SeedInput.HASH_ORDER)
-                && RealMode.get(() -> (isVisible(type) && !isCalledByDetsim()) || hasProgramOnStack())) {
-            inputs.add(SeedInput.HASH_ORDER);
-        }
-    }
-
-    /** Notes that the elements of {@code Set.of} or {@code Map.of} are listed. JUnit may do that with a test's arguments, but detsim does not. */
-    public void addOrderOfSet() {
-        if (isNew(SeedInput.HASH_ORDER) && RealMode.get(() -> !isCalledByDetsim() || hasProgramOnStack())) {
+    private void addHash(@Nullable Class<?> type) {
+        if (isNew(SeedInput.HASH_ORDER) && RealMode
+                .get(() -> ((type == null || isVisible(type)) && !isCalledByDetsim()) || hasProgramOnStack())) {
             inputs.add(SeedInput.HASH_ORDER);
         }
     }

@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.detsim.api.Detsim;
 import dev.detsim.junit.Simulation;
+import java.io.File;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +21,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.MethodOrderer;
@@ -91,6 +94,21 @@ final class SurveySamples {
         }
 
         @Test
+        void orderOfAConstant() {
+            assertNotEquals("a,b,c", Constants.HEADER);
+        }
+
+        @Test
+        void orderOfEnumConstants() {
+            assertNotEquals(DayOfWeek.MONDAY, new HashSet<>(List.of(DayOfWeek.MONDAY, DayOfWeek.FRIDAY)).iterator().next());
+        }
+
+        @Test
+        void orderOfAnExistingDirectory() {
+            assertNotEquals("java", new File("src/test").listFiles()[0].getName());
+        }
+
+        @Test
         void processors() {
             assertEquals(4, Runtime.getRuntime().availableProcessors());
         }
@@ -115,6 +133,10 @@ final class SurveySamples {
             other.join();
             assertEquals(0, seats.get());
         }
+    }
+
+    private static final class Constants {
+        static final String HEADER = String.join(",", Set.of("a", "b", "c"));
     }
 
     /** Only JUnit uses the seed, to order the methods. */
@@ -161,6 +183,22 @@ final class SurveySamples {
                 file.write(1);
                 assertEquals(1, file.length());
             }
+        }
+
+        @Test
+        void listsOneFile() throws IOException {
+            Path directory = Files.createDirectory(Path.of("/tmp/detsim-survey-sample"));
+            Files.createFile(directory.resolve("a"));
+            assertEquals("a", directory.toFile().list()[0]);
+        }
+
+        @Test
+        void growsAConcurrentMap() {
+            var squares = new ConcurrentHashMap<Integer, Integer>();
+            for (int i = 0; i < 100; i++) {
+                squares.put(i, i * i);
+            }
+            assertEquals(100, squares.size());
         }
 
         @ParameterizedTest

@@ -45,7 +45,8 @@ class SurveyTest {
     @ParameterizedTest
     @ValueSource(strings = {"randomNumber", "threadLocalRandom", "uuid", "randomDevice", "buggify", "numberOfTheSeed",
         "date", "uptime",
-        "identityHashOrder", "orderOfSet", "processors", "orderOfDirectory", "threadThatStartsLate"})
+        "identityHashOrder", "orderOfSet", "orderOfAConstant", "orderOfEnumConstants", "orderOfAnExistingDirectory",
+        "processors", "orderOfDirectory", "threadThatStartsLate"})
     void anyInputFromTheSeedGetsAllSeeds(String test) throws Exception {
         // Most seeds start at the time of the build, and a few in the months after it.
         System.setProperty("verdict.latest",

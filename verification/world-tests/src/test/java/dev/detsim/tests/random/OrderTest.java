@@ -14,8 +14,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
@@ -26,6 +28,7 @@ import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
@@ -48,6 +51,17 @@ class OrderTest {
         all.put("Set.of", () -> Set.of("a", "b", "c", "d", "e", "f", "g").toString());
         all.put("Map.of", () -> Map.of("a", 1, "b", 2, "c", 3, "d", 4, "e", 5).toString());
         all.put("Set.copyOf", () -> Set.copyOf(IntStream.range(0, 50).mapToObj(i -> "n" + i).toList()).toString());
+        all.put("HashSet of enums", () -> new HashSet<>(List.of(TimeUnit.values())).toString());
+        all.put("HashSet of enums of the test", () -> new HashSet<>(List.of(Colour.values())).toString());
+        all.put("HashSet of classes", OrderTest::classes);
+        all.put("groupingBy an enum",
+                () -> Stream.of(Colour.values()).collect(Collectors.groupingBy(colour -> colour)).toString());
+        all.put("constant that joins a Set.of", () -> Constants.JOINED);
+        all.put("constant that concatenates a Map.of", () -> Constants.CONCATENATED);
+        all.put("constant with a nested Set.of", () -> Constants.NESTED);
+        all.put("constant made by a method", () -> Constants.OF_METHOD);
+        all.put("constant with a HashSet of enums", () -> Constants.OF_ENUMS);
+        all.put("field of an enum constant", () -> Format.CSV.header);
         all.put("hash of a thread", () -> new Thread(() -> {}).hashCode());
         all.put("hash of a lambda", () -> ((Supplier<Object>) () -> all).hashCode());
         all.put("hash of an exception", () -> new IllegalStateException().hashCode());
@@ -57,9 +71,9 @@ class OrderTest {
     /** Orders and names that are the same for each seed. */
     private static Map<String, Callable<?>> ofTheProgram() {
         Map<String, Callable<?>> all = new LinkedHashMap<>();
-        all.put("HashSet of enums", () -> new HashSet<>(List.of(TimeUnit.values())).toString());
-        all.put("HashSet of enums of the test", () -> new HashSet<>(List.of(Colour.values())).toString());
-        all.put("HashSet of classes", OrderTest::classes);
+        all.put("hashes of enums and classes", () -> List.of(TimeUnit.DAYS, Colour.RED, Named.class).hashCode());
+        all.put("HashMap of strings", () -> order(new HashMap<>(), i -> "key" + i));
+        all.put("LinkedHashSet of enums", () -> new LinkedHashSet<>(List.of(Colour.values())).toString());
         all.put("IdentityHashMap of strings", () -> order(new IdentityHashMap<>(), i -> "key" + i));
         all.put("name of a lambda", () -> ((Runnable) () -> {}).getClass().getName());
         all.put("name of a hidden class", OrderTest::hiddenName);
@@ -156,6 +170,31 @@ class OrderTest {
 
         Named(int number) {
             name = "n" + number;
+        }
+    }
+
+    /** Each value could be computed once for all worlds, if it did not depend on an order. */
+    private static final class Constants {
+        static final String JOINED = String.join(",", Set.of("a", "b", "c", "d", "e", "f", "g"));
+        static final String CONCATENATED = "known: " + Map.of("a", 1, "b", 2, "c", 3, "d", 4, "e", 5, "f", 6, "g", 7, "h", 8, "i", 9, "j", 10);
+        static final String NESTED = String.valueOf(List.of(Optional.of(Set.of(1, 3, 5, 7, 9, 11, 13, 15, 17, 19))));
+        static final String OF_METHOD = Texts.names();
+        static final String OF_ENUMS = new HashSet<>(List.of(Colour.values())).toString();
+    }
+
+    private static final class Texts {
+        static String names() {
+            return new StringBuilder().append(Set.of("a", "b", "c", "d", "e", "f", "g")).toString();
+        }
+    }
+
+    private enum Format {
+        CSV(String.join(",", Set.of("a", "b", "c", "d", "e", "f", "g")));
+
+        final String header;
+
+        Format(String header) {
+            this.header = header;
         }
     }
 

@@ -1,4 +1,4 @@
-package dev.detsim.core.trace;
+package dev.detsim.core.random;
 
 /** A way in which a seed can influence a program. A run without any of them is the same under every seed that has its locale. */
 public enum SeedInput {
@@ -8,10 +8,10 @@ public enum SeedInput {
     CLOCK,
     /** It has used a random number, or the number of its seed. */
     RANDOM,
-    /** It has used an identity hash code, or the order of {@code Set.of} or {@code Map.of}. */
+    /** It has used an identity hash code, or a set or map whose order differs between JVMs. */
     HASH_ORDER,
-    /** It has asked for the number of processors, or for a management bean. */
+    /** It has seen a property of its machine, such as the number of processors or a management bean. */
     MACHINE,
-    /** It has used the network, a helper program or an escape, or has listed a directory. */
+    /** It has used the network, a helper program or an escape, or a choice of its disk such as the order of a directory. */
     IO
 }
