@@ -7,6 +7,9 @@ import java.util.function.Predicate;
 /**
  * Packets between nodes, and what can be done to them: {@code network.from(a).port(7000).loss(0.1)}. Each fault is a rule
  * that is in force until it is closed. What a node sends to itself knows no faults.
+ *
+ * <p>{@link #hold} and {@link #cut} also affect the packets that are on their way, and the other rules only those that set out. A sweep
+ * fails if a fault meets no traffic in any of 50 or more seeds. A shorter one fails if the fault selects only what it cannot affect.
  */
 public interface Traffic {
     /** Of these, what {@code node} sends. */
@@ -18,7 +21,11 @@ public interface Traffic {
     /** Of these, what is from or to this port, 1 to 65535. */
     Traffic port(int port);
 
-    /** Of these, what {@code picked} is true for. It is asked for each packet, and must neither wait nor draw. */
+    /**
+     * Of these, what {@code picked} is true for. It is asked once for each packet, so it may count them: when the packet sets out, or when it
+     * arrives if the fault has begun meanwhile. {@link #reset} and {@link #silence} ask about each length of packet that a connection has
+     * carried. It must neither wait nor draw.
+     */
     Traffic only(Predicate<Packet> picked);
 
     /** A share of packets, from 0 to 1, is lost. TCP sends them again, so that it sees loss as delay. */
@@ -48,7 +55,10 @@ public interface Traffic {
      */
     Fault bandwidth(long bytesPerSecond, Duration queue);
 
-    /** Packets wait, those on their way too; when the fault is closed, they all arrive. */
+    /**
+     * Packets wait, those on their way too. When the fault is closed, they all arrive at once and in their order, unless another hold selects
+     * them. Such a burst can overflow the receive buffer of a UDP socket. TCP data never overtakes a segment that waits.
+     */
     Fault hold();
 
     /** Nothing arrives, not even what is on its way. */

@@ -23,12 +23,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The faults of a network: what a test has asked for, as rules, until it is closed. */
 final class FaultsInForce {
     private static final String SILENT = "silent-connection";
 
     final DriverContext context;
+    final ScriptedFaults scripted;
     private final Network network;
     private final OpenSockets sockets;
     private final Draws victims;
@@ -39,35 +41,26 @@ final class FaultsInForce {
         this.network = network;
         this.sockets = sockets;
         victims = context.draws("silent connections");
+        scripted = new ScriptedFaults(context, network, sockets);
     }
 
-    /** Puts a rule in force; {@code description} tells the story of the run, and {@code cut} names the nodes that it separates. */
-    Fault install(Rule rule, String description, Optional<Cut> cut) {
-        return install(rule, description, cut, () -> {
-        });
-    }
-
-    /** A hold, for the packets that {@code rule} picks. */
-    Fault install(Hold hold, Rule rule, String description) {
-        return install(rule, description, Optional.empty(), () -> {
-            hold.release().forEach(arrival -> network.queue().at(context.now(), arrival));
-            sockets.arm();
-        });
-    }
-
-    private Fault install(Rule rule, String description, Optional<Cut> cut, Runnable end) {
+    /**
+     * Puts a rule in force; {@code description} tells the story of the run, and {@code cut} names the nodes that it separates. {@code watch} is
+     * null unless the test has asked for the fault.
+     */
+    Fault install(Rule rule, String description, Optional<Cut> cut, ScriptedFaults.@Nullable Watch watch) {
         network.rules().add(rule);
-        InForce fault = new InForce(rule, description, cut, end);
+        InForce fault = new InForce(rule, description, cut, watch);
         fault.note(true);
         faults.add(fault);
         return fault;
     }
 
     /** Resets the ends of connections that {@code picked} packets are for; {@code name} says which packets. */
-    int reset(String kind, Predicate<Journey> picked, String name) {
+    int reset(String kind, Predicate<Journey> picked, String name, boolean halfOpen) {
         context.fold(Kind.FAULT, kind.hashCode());
         context.event(Kind.FAULT, () -> "reset of the connections that carry " + name);
-        int ends = sockets.reset(picked);
+        int ends = sockets.reset(picked, halfOpen);
         for (int i = 0; i < ends; i++) {
             context.effective(kind);
         }
@@ -80,7 +73,7 @@ final class FaultsInForce {
         int silenced = 0;
         for (Endpoint end : Shapes.shuffled(sockets.carrying(picked), victims)) {
             // The other end of the same connection may have come first.
-            if (silenced < most && end.carries(context.now(), picked)) {
+            if (silenced < most && end.carries(context.now(), _ -> true)) {
                 drop(end);
                 silenced++;
             }
@@ -127,7 +120,28 @@ final class FaultsInForce {
 
     /** Ends all. */
     void heal() {
-        List.copyOf(faults).forEach(Fault::close);
+        end(List.copyOf(faults));
+    }
+
+    /** Ends faults at once, so that the packets of all their holds arrive in their original order. */
+    private void end(List<InForce> ended) {
+        List<Hold> holds = new ArrayList<>();
+        for (InForce fault : ended) {
+            faults.remove(fault);
+            network.rules().remove(fault.rule);
+            fault.note(false);
+            if (fault.watch != null) {
+                fault.watch.close();
+            }
+            if (fault.rule instanceof Rule.Only(_, Hold hold)) {
+                holds.add(hold);
+            }
+        }
+        if (!holds.isEmpty()) {
+            network.rules().release(holds, context.now())
+                    .forEach(arrival -> network.queue().at(context.now(), arrival));
+            sockets.arm();
+        }
     }
 
     /** The number of a node of this world. */
@@ -157,13 +171,13 @@ final class FaultsInForce {
         private final Rule rule;
         private final String description;
         private final Optional<Cut> cut;
-        private final Runnable end;
+        private final ScriptedFaults.@Nullable Watch watch;
 
-        InForce(Rule rule, String description, Optional<Cut> cut, Runnable end) {
+        InForce(Rule rule, String description, Optional<Cut> cut, ScriptedFaults.@Nullable Watch watch) {
             this.rule = rule;
             this.description = description;
             this.cut = cut;
-            this.end = end;
+            this.watch = watch;
         }
 
         void note(boolean begins) {
@@ -173,10 +187,8 @@ final class FaultsInForce {
 
         @Override
         public void close() {
-            if (faults.remove(this)) {
-                network.rules().remove(rule);
-                note(false);
-                end.run();
+            if (faults.contains(this)) {
+                end(List.of(this));
             }
         }
     }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The packets that a predicate is true for; those of the whole network, {@link SimulatedNetwork}, are all. */
 class PickedTraffic implements Traffic {
@@ -27,53 +28,50 @@ class PickedTraffic implements Traffic {
     /** Virtual time has room for 292 years. */
     private static final Duration LONGEST = Duration.ofDays(36_525);
     final FaultsInForce faults;
-    private final Predicate<Journey> picked;
-    private final String name;
+    private final Selection selection;
     /** For each filter that was applied, the node that it selects; empty for a filter of another kind. */
     private final List<Optional<String>> filters;
 
-    /** {@code name} is what the story of a run calls them, such as {@code packets from n1}. */
-    PickedTraffic(FaultsInForce faults, Predicate<Journey> picked, String name, List<Optional<String>> filters) {
+    PickedTraffic(FaultsInForce faults, Selection selection, List<Optional<String>> filters) {
         this.faults = faults;
-        this.picked = picked;
-        this.name = name;
+        this.selection = selection;
         this.filters = filters;
     }
 
-    private PickedTraffic and(Predicate<Journey> condition, String words) {
-        return and(condition, words, Optional.empty());
+    private PickedTraffic and(Selection narrower) {
+        return and(narrower, Optional.empty());
     }
 
-    private PickedTraffic and(Predicate<Journey> condition, String words, Optional<String> node) {
+    private PickedTraffic and(Selection narrower, Optional<String> node) {
         List<Optional<String>> more = new ArrayList<>(filters);
         more.add(node);
-        return new PickedTraffic(faults, picked.and(condition), name + words, more);
+        return new PickedTraffic(faults, narrower, more);
     }
 
     @Override
     public Traffic from(Node node) {
         int number = faults.number(node);
-        return and(packet -> packet.from() == number, " from " + node.name(), Optional.of(node.name()));
+        return and(selection.over((from, _) -> from == number, " from " + node.name()), Optional.of(node.name()));
     }
 
     @Override
     public Traffic to(Node node) {
         int number = faults.number(node);
-        return and(packet -> packet.to() == number, " to " + node.name(), Optional.of(node.name()));
+        return and(selection.over((_, to) -> to == number, " to " + node.name()), Optional.of(node.name()));
     }
 
     /** Selects the packets from any of these nodes. */
     final PickedTraffic fromAny(List<? extends Node> nodes) {
         BitSet numbers = faults.numbers(nodes);
-        return and(packet -> packet.from() >= 0 && numbers.get(packet.from()),
-                " from " + String.join(", ", nodes.stream().map(Node::name).toList()));
+        return and(selection.over((from, _) -> from >= 0 && numbers.get(from),
+                " from " + String.join(", ", nodes.stream().map(Node::name).toList())));
     }
 
     /** Selects the packets to any of these nodes. */
     final PickedTraffic toAny(List<? extends Node> nodes) {
         BitSet numbers = faults.numbers(nodes);
-        return and(packet -> packet.to() >= 0 && numbers.get(packet.to()),
-                " to " + String.join(", ", nodes.stream().map(Node::name).toList()));
+        return and(selection.over((_, to) -> to >= 0 && numbers.get(to),
+                " to " + String.join(", ", nodes.stream().map(Node::name).toList())));
     }
 
     @Override
@@ -81,35 +79,35 @@ class PickedTraffic implements Traffic {
         if (port < 1 || port > LAST_PORT) {
             throw new IllegalArgumentException("port [" + port + "]: expected 1 to " + LAST_PORT);
         }
-        return and(packet -> packet.source().getPort() == port || packet.target().getPort() == port,
-                " on port " + port);
+        return and(selection.onPort(port));
     }
 
     @Override
     public Traffic only(Predicate<Packet> condition) {
         requireNonNull(condition, "packet filter [null]: expected a predicate");
-        return and(packet -> Boolean.TRUE.equals(faults.context.ask("the packet filter",
-                () -> condition.test(faults.packet(packet)))), " that match the test's filter");
+        return and(selection.matching(packet -> Boolean.TRUE
+                .equals(faults.context.ask("the packet filter", () -> condition.test(faults.packet(packet))))));
     }
 
     @Override
     public Fault loss(double rate) {
-        return strike("loss", rate, Verdict.LOSE);
+        return strike("loss", rate, Verdict.LOSE, rate == 1 ? Reach.OUTAGE : Reach.ALL);
     }
 
     @Override
     public Fault duplication(double rate) {
-        return new PickedTraffic(faults, picked.and(Journey::datagram), name, filters).strike("duplication", rate,
-                Verdict.DOUBLE);
+        return strike("duplication", rate, Verdict.DOUBLE, Reach.DATAGRAMS);
     }
 
     @Override
     public Fault corruption(double rate) {
-        return strike("corruption", rate, Verdict.CORRUPT);
+        return strike("corruption", rate, Verdict.CORRUPT, Reach.ALL);
     }
 
-    private Fault strike(String fault, double rate, Verdict verdict) {
-        return install(new Rule.Chance(fault, checked(fault, rate), verdict), fault + " of " + percent(rate) + " of");
+    private Fault strike(String fault, double rate, Verdict verdict, Reach reach) {
+        Rule chance = new Rule.Chance(fault, checked(fault, rate), verdict);
+        return install(fault, reach, reach == Reach.DATAGRAMS ? new Rule.Only(Journey::datagram, chance) : chance,
+                fault + " of " + percent(rate) + " of");
     }
 
     @Override
@@ -118,56 +116,58 @@ class PickedTraffic implements Traffic {
     }
 
     final Fault reordering(double rate, Latency more) {
-        return install(new Rule.Reordering(checked("reordering", rate), more),
+        return install("reordering", Reach.ALL, new Rule.Reordering(checked("reordering", rate), more),
                 "reordering of " + percent(rate) + " of");
     }
 
     @Override
     public Fault slow(Duration least, Duration most) {
-        return install(new Rule.Slow(between(least, most)),
+        return install("slow", Reach.ALL, new Rule.Slow(between(least, most)),
                 "extra latency of " + least.toMillis() + " to " + most.toMillis() + " ms for");
     }
 
     @Override
     public Fault longTail(Duration median, Duration rarely) {
-        return install(
+        return install("longTail", Reach.ALL,
                 new Rule.Slow(new Latency.LongTail(nanos("median latency", median), nanos("tail latency", rarely))),
                 "extra latency (median " + median.toMillis() + " ms, tail " + rarely.toMillis() + " ms) for");
     }
 
     @Override
     public Fault bandwidth(long bytesPerSecond, Duration queue) {
-        return install(new Bandwidth(bytesPerSecond, nanos("queue duration", queue)),
+        return install("bandwidth", Reach.BYTES, new Bandwidth(bytesPerSecond, nanos("queue duration", queue)),
                 "bandwidth limit of " + bytesPerSecond + " bytes/s for");
     }
 
+    /** A random hold has no exact beginning, so it also takes the acknowledgements that have arrived and that no sender has looked at. */
     @Override
     public Fault hold() {
-        Hold hold = new Hold();
-        return faults.install(hold, only(hold), "hold on " + name);
+        var watch = faults.scripted.watch("hold", selection, Reach.ALL);
+        return install(new Hold(watch == null ? 0 : faults.context.now()), "hold on", Optional.empty(), watch);
     }
 
     @Override
     public Fault cut() {
         Optional<String> isolated = filters.size() == 1 ? filters.getFirst() : Optional.empty();
-        return faults.install(only(new Rule.Cut()), "loss of all " + name,
-                isolated.map(node -> new Cut(List.of(node), List.of())));
+        return install(new Rule.Cut(), "loss of all", isolated.map(node -> new Cut(List.of(node), List.of())),
+                faults.scripted.watch("cut", selection, Reach.OUTAGE));
     }
 
     @Override
     public int reset() {
-        return faults.reset("reset", picked, name);
+        return faults.scripted.once("reset", selection,
+                () -> faults.reset("reset", selection.picked(), selection.name(), true));
     }
 
     @Override
     public int silence() {
-        return faults.silence(picked, Integer.MAX_VALUE);
+        return faults.scripted.once("silence", selection, () -> faults.silence(selection.picked(), Integer.MAX_VALUE));
     }
 
     @Override
     public Fault rule(Function<Packet, Verdict> rule) {
         requireNonNull(rule, "rule [null]: expected a function");
-        return install(new Rule.Own(packet -> judge(rule, packet)), "custom rule for");
+        return install("rule", Reach.OUTAGE, new Rule.Own(packet -> judge(rule, packet)), "custom rule for");
     }
 
     private Verdict judge(Function<Packet, Verdict> rule, Journey packet) {
@@ -177,12 +177,14 @@ class PickedTraffic implements Traffic {
         return verdict == null ? Verdict.PASS : verdict;
     }
 
-    final Fault install(Rule rule, String what) {
-        return faults.install(only(rule), what + " " + name, Optional.empty());
+    /** Installs the rule for the method {@code verb}. */
+    final Fault install(String verb, Reach reach, Rule rule, String what) {
+        return install(rule, what, Optional.empty(), faults.scripted.watch(verb, selection, reach));
     }
 
-    private Rule only(Rule rule) {
-        return new Rule.Only(picked, rule);
+    private Fault install(Rule rule, String what, Optional<Cut> cut, ScriptedFaults.@Nullable Watch watch) {
+        return faults.install(new Rule.Only(watch == null ? selection.picked() : watch.picked(), rule),
+                what + " " + selection.name(), cut, watch);
     }
 
     /** A uniform latency. */

@@ -1,5 +1,7 @@
 package dev.detsim.net;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.Mailbox;
 import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
@@ -14,15 +16,13 @@ import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Network;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries messages between the mailboxes of processes, over the links of the network. */
@@ -67,8 +67,10 @@ final class PostOffice {
         if (box != null && box.process.alive()) {
             context.emit(Kind.NETWORK, target.number(),
                     () -> new Payload.Message(false, letter.message.getClass().getSimpleName(), letter.from));
-            if (letter.answered == 0 || box.asked.contains(letter.answered)) {
-                box.arrived.add(letter);
+            if (letter.answered == 0) {
+                box.arrived.add(letter.message.getClass(), letter);
+            } else if (box.asked.contains(letter.answered)) {
+                box.answers.putIfAbsent(letter.answered, letter);
             }
             box.waiting.signalAll();
         }
@@ -81,7 +83,9 @@ final class PostOffice {
     /** The mailbox of one process. */
     private final class Box implements Mailbox {
         private final Owner process;
-        private final List<Mail> arrived = new ArrayList<>();
+        private final TypedQueue<Mail> arrived = new TypedQueue<>();
+        /** The answers that have arrived, by the number of their request. Looked up, never iterated. */
+        private final Map<Long, Mail> answers = new HashMap<>();
         /** The requests for whose answers a thread still waits. Looked up, never iterated. */
         private final Set<Long> asked = new HashSet<>();
         private final WaitQueue waiting = context.newWaitQueue();
@@ -96,20 +100,19 @@ final class PostOffice {
         }
 
         private void send(String node, Object message, long request, long answered) {
+            requireNonNull(message, "message [null]: expected an object, such as a record");
             post(process.host(), node, new Mail(process.host().name(), message, request, answered));
         }
 
         @Override
         public <T> Mailbox.Letter<T> receive(Class<T> type) throws InterruptedException {
-            return opened(type,
-                    take(letter -> letter.answered == 0 && type.isInstance(letter.message), Long.MAX_VALUE));
+            return opened(type, take(() -> arrived.poll(type), Long.MAX_VALUE));
         }
 
         @Override
         public <T> Mailbox.Letter<T> receive(Class<T> type, Duration patience)
                 throws InterruptedException, TimeoutException {
-            return opened(type, inTime(take(letter -> letter.answered == 0 && type.isInstance(letter.message),
-                    deadline(patience)), type, patience));
+            return opened(type, inTime(take(() -> arrived.poll(type), deadline(patience)), type, patience));
         }
 
         private static <T> Mailbox.Letter<T> opened(Class<T> type, Mail letter) {
@@ -124,10 +127,10 @@ final class PostOffice {
             asked.add(number);
             try {
                 send(node, request, number, 0);
-                return type.cast(inTime(take(letter -> letter.answered == number, deadline), type, patience).message);
+                return type.cast(inTime(take(() -> answers.get(number), deadline), type, patience).message);
             } finally {
                 asked.remove(number);
-                arrived.removeIf(letter -> letter.answered == number);
+                answers.remove(number);
             }
         }
 
@@ -152,16 +155,12 @@ final class PostOffice {
         }
 
         /** The first letter that is wanted; null if there is none until the deadline. */
-        private @Nullable Mail take(Predicate<Mail> wanted, long deadline) throws InterruptedException {
+        private @Nullable Mail take(Supplier<@Nullable Mail> wanted, long deadline) throws InterruptedException {
             context.point(Point.NETWORK);
             while (true) {
-                for (int i = 0; i < arrived.size(); i++) {
-                    if (wanted.test(arrived.get(i))) {
-                        return arrived.remove(i);
-                    }
-                }
-                if (deadline <= context.now()) {
-                    return null;
+                Mail letter = wanted.get();
+                if (letter != null || deadline <= context.now()) {
+                    return letter;
                 }
                 waiting.await(deadline == Long.MAX_VALUE ? deadline : deadline - context.now(), true);
                 if (Thread.interrupted()) {

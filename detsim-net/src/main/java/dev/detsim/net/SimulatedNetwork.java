@@ -61,7 +61,7 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     }
 
     private SimulatedNetwork(DriverContext context, Network network, OpenSockets sockets) {
-        super(new FaultsInForce(context, network, sockets), _ -> true, "packets", List.of());
+        super(new FaultsInForce(context, network, sockets), Selection.ALL, List.of());
         this.sockets = sockets;
         lines = network;
         rules = network.rules();
@@ -154,10 +154,10 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     public void reset(Node node, boolean oneWay) {
         int number = faults.number(node);
         if (oneWay) {
-            faults.reset("reset-one-way", packet -> packet.from() == number, "packets from " + node.name());
+            faults.reset("reset-one-way", packet -> packet.from() == number, "packets from " + node.name(), false);
         } else {
             faults.reset("reset", packet -> packet.from() == number || packet.to() == number,
-                    "packets from or to " + node.name());
+                    "packets from or to " + node.name(), false);
         }
     }
 
@@ -174,7 +174,7 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     @Override
     public Fault delay(List<? extends Node> senders, List<? extends Node> receivers, Duration delay, Duration longest) {
         long now = faults.context.now();
-        return fromAny(senders).toAny(receivers).install(
+        return fromAny(senders).toAny(receivers).install("delay", Reach.ALL,
                 new Rule.Steady(delay.toNanos(), now + Math.min(longest.toNanos(), Long.MAX_VALUE - now)),
                 "extra latency of " + delay.toMillis() + " ms for");
     }
@@ -270,11 +270,14 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
             throw new IllegalArgumentException("partition of " + namesOf(one) + " from " + namesOf(other)
                     + ": expected groups with no node in common");
         }
-        return faults.install(new Rule.Partition(kind, faults.numbers(one), faults.numbers(other), bothWays),
-                bothWays ? "partition between " + namesOf(one) + " and " + namesOf(other)
-                        : "one-way partition from " + namesOf(one) + " to " + namesOf(other),
+        var rule = new Rule.Partition(kind, faults.numbers(one), faults.numbers(other), bothWays);
+        String description = bothWays ? "partition between " + namesOf(one) + " and " + namesOf(other)
+                : "one-way partition from " + namesOf(one) + " to " + namesOf(other);
+        return faults.install(rule, description,
                 one.isEmpty() || other.isEmpty() ? Optional.empty()
-                        : Optional.of(new Cut(namesOf(one), namesOf(other))));
+                        : Optional.of(new Cut(namesOf(one), namesOf(other))),
+                faults.scripted.watch(bothWays ? "partition" : "partitionOneWay",
+                        Selection.ALL.over(rule::separates, " of the " + description), Reach.OUTAGE));
     }
 
     private static List<String> namesOf(Collection<? extends Node> nodes) {

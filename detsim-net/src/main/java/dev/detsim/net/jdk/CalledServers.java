@@ -47,6 +47,11 @@ final class CalledServers {
         return listened.contains(host.name() + ":" + port);
     }
 
+    /** Returns whether any host has ever listened on a port. */
+    boolean hasListeners() {
+        return !listened.isEmpty();
+    }
+
     /** A name that no node has, or the file of a socket that nobody has made. */
     void miss(String name) {
         unknown.add(name);

@@ -263,9 +263,13 @@ public final class OpenSockets {
         arm();
     }
 
-    /** Has RST arrive at the ends of connections for which {@code picked} says so of what they get; how many there were. */
-    public int reset(Predicate<Journey> picked) {
+    /**
+     * Has RST arrive at the ends of connections for which {@code picked} says so of what they get; how many there were. {@code halfOpen}
+     * includes the ends that still wait for the last packet of the handshake.
+     */
+    public int reset(Predicate<Journey> picked, boolean halfOpen) {
         List<Endpoint> ends = inOrder().flatMap(each -> each.getValue().stream()).flatMap(OpenSocket::connections)
+                .flatMap(end -> halfOpen ? Stream.concat(Stream.of(end), end.halfOpenPeer().stream()) : Stream.of(end))
                 .filter(end -> end.gets(now(), picked)).toList();
         ends.forEach(Endpoint::reset);
         arm();
@@ -282,6 +286,22 @@ public final class OpenSockets {
     public List<Endpoint> carrying(Predicate<Journey> picked) {
         return inOrder().flatMap(each -> each.getValue().stream()).flatMap(OpenSocket::connections)
                 .filter(end -> end.carries(now(), picked)).toList();
+    }
+
+    /** Returns whether a connection within a host carries {@code picked} packets. */
+    public boolean carriesWithinHost(Predicate<Journey> picked) {
+        return inOrder().flatMap(each -> each.getValue().stream()).flatMap(OpenSocket::connections)
+                .anyMatch(end -> end.sendsWithinHost(now(), picked));
+    }
+
+    /** Returns whether a host has ever listened on a TCP port. */
+    public boolean hasListened(Host host, int port) {
+        return servers.hasListened(host, port);
+    }
+
+    /** Returns whether any host has ever listened on a TCP port. */
+    public boolean hasListeners() {
+        return servers.hasListeners();
     }
 
     /** Returns the open ends of {@linkplain Endpoint#isBroken broken} connections. */

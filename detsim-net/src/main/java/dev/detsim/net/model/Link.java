@@ -7,6 +7,7 @@ import dev.detsim.net.model.rule.Journey;
 import dev.detsim.net.model.rule.Latency;
 import dev.detsim.net.model.rule.LinkRules;
 import java.net.InetSocketAddress;
+import java.util.BitSet;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class Link {
     /** In place of a travel time: the packet does not arrive. */
     public static final long LOST = -1;
+    /** The usual {@link #sendBuffer} for another host. */
+    public static final int SEND_BUFFER = 744 << 10;
     /** A segment that could travel whole is split once in so many: TCP promises bytes, not messages. */
     private static final int SPLIT_ONE_IN = 32;
     /** Ethernet's 1500 bytes less the headers; loopback's 64 KiB. */
@@ -43,6 +46,8 @@ public final class Link {
     private final Tap tap;
     private final EventQueue queue;
     private boolean isDropped;
+    /** The lengths of the TCP segments with data that have set out to another host; null before the first. */
+    private @Nullable BitSet lengths;
 
     Link(Network network, Way way) {
         this.network = network;
@@ -57,26 +62,56 @@ public final class Link {
         queue = network.queue();
     }
 
-    /** Travel time in nanoseconds of a packet with {@code length} bytes of data that sets out now, or {@link #LOST}. */
-    public long travel(long now, int length) {
-        return travel(now, length, "");
+    /**
+     * Returns a TCP packet with {@code length} bytes of data as the rules see it; null if there is no rule to ask. The caller keeps it until
+     * the packet arrives, so that each filter gives only one answer.
+     */
+    public @Nullable Journey packet(long now, int length) {
+        return rules.isEmpty() ? null : journey(now, length, false, null);
     }
 
-    /** Returns the travel time of a packet whose protocol messages are summarized by {@code content}. */
-    public long travel(long now, int length, String content) {
-        long travel = travel(judge(now, length, false, null));
+    /** Travel time in nanoseconds of a {@link #packet} without data that sets out now, or {@link #LOST}. */
+    public long travel(long now, @Nullable Journey packet) {
+        return travel(now, 0, packet, "");
+    }
+
+    /** Returns the travel time of a {@link #packet} whose protocol messages are summarized by {@code content}. */
+    public long travel(long now, int length, @Nullable Journey packet, String content) {
+        if (length > 0 && !local()) {
+            lengths = lengths == null ? new BitSet() : lengths;
+            lengths.set(length);
+        }
+        long travel = travel(judge(packet));
         note(now, length, travel, content);
         return travel;
     }
 
+    /**
+     * Sends a TCP packet without data that only asks for an answer, and returns false if it is lost or held. Unless it is, {@code arrival}
+     * is called at once with the future time of arrival, which saves an event.
+     */
+    public boolean probe(long now, LongConsumer arrival) {
+        Journey packet = packet(now, 0);
+        long travel = travel(now, packet);
+        if (travel == LOST || holds(packet, now, at -> arrive(at, packet, arrival))) {
+            return false;
+        }
+        arrival.accept(now + travel);
+        return true;
+    }
+
     /** Sends a datagram: {@code arrival} gets it when it arrives, perhaps never, perhaps twice. */
     public void send(long now, byte[] bytes, Arrival arrival) {
-        send(now, bytes.length, judge(now, bytes.length, true, null), at -> arrival.arrive(at, bytes));
+        send(now, bytes.length, null, at -> arrival.arrive(at, bytes));
     }
 
     /** Sends an object, as a datagram without a length. */
     public void send(long now, Object message, LongConsumer arrival) {
-        send(now, 0, judge(now, 0, true, message), arrival);
+        send(now, 0, message, arrival);
+    }
+
+    private @Nullable Journey datagram(long now, int length, @Nullable Object message) {
+        return rules.isEmpty() ? null : journey(now, length, true, message);
     }
 
     private void note(long now, int length, long travel, String content) {
@@ -84,7 +119,9 @@ public final class Link {
         tap.segment(way, length, now, travel, content);
     }
 
-    private void send(long now, int length, Verdict verdict, LongConsumer arrival) {
+    private void send(long now, int length, @Nullable Object message, LongConsumer arrival) {
+        Journey packet = datagram(now, length, message);
+        Verdict verdict = judge(packet);
         for (int i = verdict.copies(); i > 0; i--) {
             long travel = latency() + verdict.nanos();
             if (local()) {
@@ -95,7 +132,7 @@ public final class Link {
             tap.transfers(datagram, 0, 1, false);
             note(now, length, travel, "");
             tap.transferEnds();
-            queue.at(now + travel, due -> arrive(due, at -> {
+            queue.at(now + travel, due -> arrive(due, packet != null ? packet : datagram(now, length, message), at -> {
                 tap.transfers(datagram, 0, 1, true);
                 arrival.accept(at);
                 tap.transferEnds();
@@ -106,30 +143,52 @@ public final class Link {
         }
     }
 
-    /** A packet is about to arrive: {@code arrival} happens now, unless it was caught on its way for a while or for good. */
-    public void arrive(long now, LongConsumer arrival) {
-        if (!holds(at -> arrive(at, arrival)) && !cut()) {
+    /**
+     * A packet is about to arrive: {@code arrival} happens now, unless it was caught on its way for a while or for good. Null stands for a
+     * {@link #packet} without data that has set out before there were rules.
+     */
+    public void arrive(long now, @Nullable Journey sent, LongConsumer arrival) {
+        Journey packet = sent != null ? sent : packet(now, 0);
+        if (!holds(packet, now, at -> arrive(at, packet, arrival)) && !cut(packet)) {
             arrival.accept(now);
         }
     }
 
-    /** Whether a packet that would arrive now is held up on its way; if so, {@code arrival} happens when it is released. */
-    public boolean holds(LongConsumer arrival) {
-        return !local() && !rules.isEmpty() && rules.hold(packet(0, 0, false, null), arrival);
+    /** Whether a packet that is due at a time is held up on its way; if so, {@code arrival} happens when it is released. */
+    public boolean holds(@Nullable Journey packet, long due, LongConsumer arrival) {
+        return packet != null && !local() && rules.hold(packet, due, arrival);
     }
 
     /** Whether a packet that would arrive now was caught by a partition on its way. */
-    public boolean cut() {
-        boolean cut = !local() && (isSilent() || !rules.isEmpty() && rules.block(packet(0, 0, false, null)));
+    public boolean cut(@Nullable Journey packet) {
+        boolean cut = isBlocked(packet);
         if (cut) {
             lost();
         }
         return cut;
     }
 
-    /** Whether it leads to another host, and {@code picked} says so of its packets. */
+    /** Does the same as {@link #cut}, but records no event. */
+    public boolean isBlocked(@Nullable Journey packet) {
+        return !local() && (isSilent() || packet != null && rules.block(packet));
+    }
+
+    /** Returns whether a rule would hold or stop a packet that is due now. */
+    public boolean wouldStop(@Nullable Journey packet, long now) {
+        return packet != null && !local() && rules.wouldStop(packet, now);
+    }
+
+    /**
+     * Returns whether {@code picked} selects a TCP packet that has set out on this link. Such packets differ only in their length, and those
+     * of the handshake have none.
+     */
     public boolean carries(long now, Predicate<Journey> picked) {
-        return !local() && picked.test(packet(now, 0, false, null));
+        for (int length = 0; length >= 0; length = lengths == null ? -1 : lengths.nextSetBit(length + 1)) {
+            if (picked.test(journey(now, length, false, null))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** How many of {@code length} bytes go into the next segment. */
@@ -148,7 +207,7 @@ public final class Link {
      * 6.18 takes: 4.3 MB over loopback, 0.83 MB over Ethernet.
      */
     public int sendBuffer() {
-        return network.isShortOfMemory() ? 64 << 10 : local() ? 4 << 20 : 744 << 10;
+        return network.isShortOfMemory() ? 64 << 10 : local() ? 4 << 20 : SEND_BUFFER;
     }
 
     /** Notes something that happens where the link begins; {@code detail} ends before the name of the host where it ends. */
@@ -225,12 +284,14 @@ public final class Link {
         return LOST;
     }
 
-    private Verdict judge(long now, int length, boolean datagram, @Nullable Object message) {
+    private Verdict judge(@Nullable Journey packet) {
+        if (packet != null) {
+            rules.observe(packet);
+        }
         if (isForgotten() || isSilent()) {
             return Verdict.LOSE;
         }
-        Verdict verdict =
-                local() || rules.isEmpty() ? Verdict.PASS : rules.judge(packet(now, length, datagram, message), draws);
+        Verdict verdict = local() || packet == null ? Verdict.PASS : rules.judge(packet, draws);
         // TCP and UDP find a wrong byte by the checksum, and drop the packet (RFC 1122, 4.1.3.4).
         return verdict.corrupted() ? Verdict.LOSE : verdict;
     }
@@ -243,7 +304,7 @@ public final class Link {
         return (local() ? Latency.LOOPBACK : rules.latency()).draw(draws);
     }
 
-    private Journey packet(long now, int length, boolean datagram, @Nullable Object message) {
+    private Journey journey(long now, int length, boolean datagram, @Nullable Object message) {
         int fragments = datagram ? Math.ceilDiv(length + UDP_HEADER, FRAGMENT) : 1;
         return new Journey(now, from, to, way.source, way.target, length, datagram, message, fragments);
     }

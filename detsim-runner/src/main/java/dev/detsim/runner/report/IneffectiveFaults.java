@@ -1,6 +1,7 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.ScriptedCounters;
 import dev.detsim.runner.sweep.Tally;
 import java.util.List;
 import java.util.Optional;
@@ -11,7 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Finds injected faults that had no effect: a sweep proves nothing about them. Faults are counted by kind, as {@code
- * drawn.<kind>} when they strike and as {@code effective.<kind>} when they changed something.
+ * drawn.<kind>} when they strike and as {@code effective.<kind>} when they changed something. Those that a test asks for itself are
+ * counted by {@linkplain ScriptedCounters call}.
  */
 public final class IneffectiveFaults {
     /**
@@ -25,6 +27,9 @@ public final class IneffectiveFaults {
                     injected faults had no effect in %s: %s. Expected at least one effect from each fault kind that is injected \
                     %d times or more in a sweep of %d seeds or more. Keep the nodes busy while faults are injected, or remove this \
                     kind from your Faults.%s""";
+    private static final String SCRIPTED = """
+            faults that the test asks for met no traffic in %s: %s. Expected each to select a packet, a connection or a lookup \
+            in at least one seed. Check its nodes, ports and filters, and start it before the traffic, or remove the call.""";
     private static final String AMONG_TARGETS = " Partitions and slow links affect only the links between the nodes"
             + " that you pass to sim.faults, so also pass the nodes that they talk to.";
     private static final String PROTOCOLS =
@@ -46,28 +51,63 @@ public final class IneffectiveFaults {
 
     /** The message that fails the sweep; empty if each kind that was drawn often had an effect, or the sweep was short. */
     public static Optional<String> message(Tally tally) {
-        var kinds = kinds(tally);
-        return kinds.isEmpty() ? Optional.empty()
+        var kinds = randomKinds(tally);
+        return kinds.isEmpty() ? scriptedMessage(tally)
                 : Optional.of(TEXT.formatted(Figures.count(tally.seeds(), "seed"), spoken(tally, kinds), LEAST, LEAST,
                         kinds.stream().anyMatch(LINKS::contains) ? AMONG_TARGETS
                                 : kinds.contains(ERROR_REPLY) ? PROTOCOLS : ""));
     }
 
-    /** Returns whether a kind has had no effect so far, although there was something for it to affect. */
-    static boolean hasSuspect(Tally tally) {
-        return ineffective(tally).stream().anyMatch(kind -> hasWork(tally, kind));
+    private static Optional<String> scriptedMessage(Tally tally) {
+        var calls = unmetCalls(tally).filter(call -> callFails(tally, call)).map(call -> "[" + call + "]"
+                + futility(tally, call).map(", because "::concat).orElse("")).toList();
+        return calls.isEmpty() ? Optional.empty()
+                : Optional.of(SCRIPTED.formatted(Figures.count(tally.seeds(), "seed"), String.join("; ", calls)));
     }
 
-    /** The kinds for which the sweep fails. */
+    /** Returns the calls of the test whose faults have met no traffic, neither in a seed nor in a search. */
+    private static Stream<String> unmetCalls(Tally tally) {
+        var calls = suffixes(tally, ScriptedCounters.CALLS).toList();
+        Set<String> counted = calls.isEmpty() ? Set.of() : tally.everCounted();
+        return calls.stream().filter(call -> !counted.contains(ScriptedCounters.MET + call));
+    }
+
+    /** In a short sweep, a fault may miss its traffic by chance. Such a sweep fails only if every call has shown another reason. */
+    private static boolean callFails(Tally tally, String call) {
+        return (tally.seeds() >= LEAST && total(tally, ScriptedCounters.CALLS + call) >= LEAST)
+                || futility(tally, call).isPresent();
+    }
+
+    private static Optional<String> futility(Tally tally, String call) {
+        String prefix = ScriptedCounters.futile(call);
+        long explained = suffixes(tally, prefix).mapToLong(reason -> total(tally, prefix + reason)).sum();
+        return suffixes(tally, prefix).findFirst()
+                .filter(_ -> explained >= total(tally, ScriptedCounters.CALLS + call));
+    }
+
+    /** Returns whether a kind has had no effect so far, although there was something for it to affect. */
+    static boolean hasSuspect(Tally tally) {
+        return ineffective(tally).stream().anyMatch(kind -> hasWork(tally, kind))
+                || unmetCalls(tally).findAny().isPresent();
+    }
+
+    /** The kinds and calls for which the sweep fails. */
     static List<String> kinds(Tally tally) {
+        return Stream.concat(randomKinds(tally).stream(), unmetCalls(tally).filter(call -> callFails(tally, call)))
+                .toList();
+    }
+
+    private static List<String> randomKinds(Tally tally) {
         return ineffective(tally).stream().filter(fails(tally)).toList();
     }
 
     /** The line of the summary that names the others without effect: there was nothing to strike, or not often enough. */
     static Optional<String> forgiven(Tally tally) {
-        var kinds = ineffective(tally).stream().filter(fails(tally).negate()).toList();
-        return kinds.isEmpty() ? Optional.empty()
-                : Optional.of("these faults had no effect, so the sweep did not test them: " + spoken(tally, kinds));
+        var faults = Stream.concat(
+                ineffective(tally).stream().filter(fails(tally).negate()).map(kind -> spoken(tally, List.of(kind))),
+                unmetCalls(tally).filter(call -> !callFails(tally, call)).map(call -> "[" + call + "]")).toList();
+        return faults.isEmpty() ? Optional.empty()
+                : Optional.of("these faults had no effect, so the sweep did not test them: " + String.join("; ", faults));
     }
 
     /** Returns the warning for a sweep in which most seeds were over before their first fault. */
@@ -85,8 +125,12 @@ public final class IneffectiveFaults {
     }
 
     private static Stream<String> injected(Tally tally) {
-        return tally.counters().keySet().stream().filter(name -> name.startsWith(DRAWN) && total(tally, name) > 0)
-                .map(name -> name.substring(DRAWN.length()));
+        return suffixes(tally, DRAWN);
+    }
+
+    private static Stream<String> suffixes(Tally tally, String prefix) {
+        return tally.counters().keySet().stream().filter(name -> name.startsWith(prefix) && total(tally, name) > 0)
+                .map(name -> name.substring(prefix.length()));
     }
 
     private static Predicate<String> fails(Tally tally) {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.ScriptedCounters;
 import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.Seeds;
@@ -15,11 +16,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 
 class IneffectiveFaultsTest {
+    private static final String CALL = "hold at VoteTest.java:31";
+    private static final String CALLS = ScriptedCounters.CALLS + CALL;
+
     @Test
     void namesTheKindAndWhatToDo() {
         assertThat(IneffectiveFaults
@@ -83,6 +88,44 @@ class IneffectiveFaultsTest {
     @Test
     void shortSweepIsNotJudged() {
         assertForgiven(tally(49, Map.of("drawn.kill", 2L)), "[kill], injected 98 times");
+    }
+
+    @Test
+    void aScriptedFaultThatNeverMeetsTrafficFailsASweepOfFiftySeeds() {
+        var tally = tally(50, Map.of(CALLS, 1L));
+
+        assertThat(IneffectiveFaults.message(tally).orElseThrow())
+                .startsWith("faults that the test asks for met no traffic in 50 seeds: [" + CALL + "]. Expected");
+        assertThat(IneffectiveFaults.kinds(tally)).containsExactly(CALL);
+        assertThat(IneffectiveFaults.forgiven(tally)).isEmpty();
+    }
+
+    @Test
+    void aScriptedFaultMayMissItsTrafficInSomeSeeds() {
+        var tally = tally(100, seed -> Map.of(CALLS, 1L, ScriptedCounters.MET + CALL, seed == 77 ? 1L : 0L));
+
+        assertThat(IneffectiveFaults.message(tally)).isEmpty();
+        assertThat(IneffectiveFaults.forgiven(tally)).isEmpty();
+        assertThat(IneffectiveFaults.hasSuspect(tally)).isFalse();
+    }
+
+    @Test
+    void aScriptedFaultMayMeetItsTrafficOnlyInASearch() {
+        var tally = tally(50, Map.of(CALLS, 1L));
+        tally.addCountedElsewhere(Set.of(ScriptedCounters.MET + CALL));
+
+        assertThat(IneffectiveFaults.message(tally)).isEmpty();
+    }
+
+    @Test
+    void aShortSweepFailsOnlyIfEveryCallWasFutile() {
+        String futile = ScriptedCounters.futile(CALL) + "it selects nothing";
+
+        assertThat(IneffectiveFaults.message(tally(2, Map.of(CALLS, 1L, futile, 1L))).orElseThrow())
+                .contains("in 2 seeds: [" + CALL + "], because it selects nothing. Expected");
+        assertForgiven(tally(2, seed -> Map.of(CALLS, 1L, futile, seed)), "[" + CALL + "]");
+        assertForgiven(tally(49, Map.of(CALLS, 2L)), "[" + CALL + "]");
+        assertThat(IneffectiveFaults.hasSuspect(tally(2, Map.of(CALLS, 1L)))).isTrue();
     }
 
     private static void assertForgiven(Tally tally, String kinds) {

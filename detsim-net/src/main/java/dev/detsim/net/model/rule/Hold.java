@@ -3,10 +3,21 @@ package dev.detsim.net.model.rule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /** Packets wait until they are released. */
 public final class Hold implements Rule {
-    private final List<LongConsumer> waiting = new ArrayList<>();
+    final List<Held> waiting = new ArrayList<>();
+    private final long since;
+
+    /** A packet that waits. The numbers give the order in which the packets would have arrived. */
+    record Held(long number, Journey packet, LongConsumer arrival) {
+    }
+
+    /** Holds the packets that are due at the time {@code since} or later. */
+    public Hold(long since) {
+        this.since = since;
+    }
 
     @Override
     public String name() {
@@ -14,13 +25,7 @@ public final class Hold implements Rule {
     }
 
     @Override
-    public boolean holds(Journey packet, LongConsumer arrival) {
-        waiting.add(arrival);
-        return true;
-    }
-
-    /** What has waited, in the order in which it would have arrived; to be called when the rule is no longer in force. */
-    public List<LongConsumer> release() {
-        return waiting;
+    public @Nullable Hold holder(Journey packet, long due) {
+        return due >= since ? this : null;
     }
 }

@@ -1,6 +1,9 @@
 package dev.detsim.net.model.rule;
 
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,7 +18,29 @@ import org.jspecify.annotations.Nullable;
  * @param datagram whether it is UDP's, or a message's, which nobody sends again
  * @param message  the object that is sent without a socket, or null
  * @param fragments the number of IP packets that it travels in
+ * @param answers  what the test's filters have said about it
  */
 public record Journey(long begin, int from, int to, InetSocketAddress source, InetSocketAddress target, int length,
-        boolean datagram, @Nullable Object message, int fragments) {
+        boolean datagram, @Nullable Object message, int fragments, List<Answer> answers) {
+    /** Creates a packet that no filter has seen. */
+    public Journey(long begin, int from, int to, InetSocketAddress source, InetSocketAddress target, int length,
+            boolean datagram, @Nullable Object message, int fragments) {
+        this(begin, from, to, source, target, length, datagram, message, fragments, new ArrayList<>());
+    }
+
+    /** Returns whether a filter selects this packet. A filter may count packets, so it is asked only once. */
+    public boolean matches(Predicate<Journey> filter) {
+        for (int i = 0; i < answers.size(); i++) {
+            if (answers.get(i).filter == filter) {
+                return answers.get(i).matches;
+            }
+        }
+        boolean matches = filter.test(this);
+        answers.add(new Answer(filter, matches));
+        return matches;
+    }
+
+    /** Whether a filter has selected a packet. */
+    public record Answer(Predicate<Journey> filter, boolean matches) {
+    }
 }

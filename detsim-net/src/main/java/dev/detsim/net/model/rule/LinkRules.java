@@ -3,9 +3,11 @@ package dev.detsim.net.model.rule;
 import dev.detsim.Verdict;
 import dev.detsim.core.random.Draws;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The latency of all links and the faults in force. The older rule is asked first, and verdicts add up until one loses the
@@ -15,6 +17,8 @@ public final class LinkRules {
     private final Consumer<String> effective;
     private final List<Rule> rules = new ArrayList<>();
     private Latency latency = Latency.LAN;
+    private @Nullable Consumer<Journey> observer;
+    private long held;
 
     /** No faults; {@code effective} is told of each effect that one has. */
     public LinkRules(Consumer<String> effective) {
@@ -41,9 +45,21 @@ public final class LinkRules {
         rules.removeIf(each -> each == rule);
     }
 
-    /** Whether no fault is in force: then there is nothing to ask. */
+    /** Sets what sees each packet that sets out, also within a host; null for nothing. */
+    public void observer(@Nullable Consumer<Journey> value) {
+        observer = value;
+    }
+
+    /** Shows a packet that sets out to the observer. */
+    public void observe(Journey packet) {
+        if (observer != null) {
+            observer.accept(packet);
+        }
+    }
+
+    /** Whether no fault is in force and nothing observes packets: then there is nothing to ask. */
     public boolean isEmpty() {
-        return rules.isEmpty();
+        return rules.isEmpty() && observer == null;
     }
 
     /** What the rules say about a packet that sets out now. */
@@ -70,14 +86,53 @@ public final class LinkRules {
         return false;
     }
 
-    /** Whether a rule holds up a packet that is about to arrive; if so, {@code arrival} happens later. */
-    public boolean hold(Journey packet, LongConsumer arrival) {
+    /** Returns whether a rule would hold or stop a packet that is due now. That counts as no effect. */
+    public boolean wouldStop(Journey packet, long now) {
         for (int i = 0; i < rules.size(); i++) {
-            if (rules.get(i).holds(packet, arrival)) {
-                effective.accept(rules.get(i).name());
+            if (rules.get(i).holder(packet, now) != null || rules.get(i).blocks(packet)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Whether a rule holds up a packet that is due at a time; if so, {@code arrival} happens later. */
+    public boolean hold(Journey packet, long due, LongConsumer arrival) {
+        Hold hold = holder(packet, due);
+        return hold != null && hold.waiting.add(new Hold.Held(++held, packet, arrival));
+    }
+
+    private @Nullable Hold holder(Journey packet, long due) {
+        for (int i = 0; i < rules.size(); i++) {
+            Hold hold = rules.get(i).holder(packet, due);
+            if (hold != null) {
+                effective.accept(hold.name());
+                return hold;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Empties holds that are no longer in force, and returns the arrivals of their packets in the original order. A packet that another hold
+     * selects moves there, and keeps its place in that order.
+     */
+    public List<LongConsumer> release(List<Hold> ended, long now) {
+        List<Hold.Held> packets = new ArrayList<>();
+        for (Hold hold : ended) {
+            packets.addAll(hold.waiting);
+            hold.waiting.clear();
+        }
+        packets.sort(Comparator.comparingLong(Hold.Held::number));
+        List<LongConsumer> arrivals = new ArrayList<>();
+        for (Hold.Held packet : packets) {
+            Hold next = holder(packet.packet(), now);
+            if (next == null) {
+                arrivals.add(packet.arrival());
+            } else {
+                next.waiting.add(packet);
+            }
+        }
+        return arrivals;
     }
 }

@@ -4,8 +4,8 @@ import dev.detsim.Verdict;
 import dev.detsim.core.random.Draws;
 import java.util.BitSet;
 import java.util.function.Function;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** A fault of the network. It judges every packet between two different hosts when it sets out. */
 public interface Rule {
@@ -22,9 +22,9 @@ public interface Rule {
         return false;
     }
 
-    /** Whether a packet that is about to arrive has to wait. {@code arrival} is what happens when it has not any more. */
-    default boolean holds(Journey packet, LongConsumer arrival) {
-        return false;
+    /** Returns where a packet that is due at a time has to wait; null if it need not. */
+    default @Nullable Hold holder(Journey packet, long due) {
+        return null;
     }
 
     /** What {@code from} sends to {@code to} does not arrive; the other way neither if {@code bothWays}. */
@@ -36,7 +36,12 @@ public interface Rule {
 
         @Override
         public boolean blocks(Journey packet) {
-            return cuts(packet.from(), packet.to()) || bothWays && cuts(packet.to(), packet.from());
+            return separates(packet.from(), packet.to());
+        }
+
+        /** Returns whether it cuts the link from one host to another. */
+        public boolean separates(int source, int target) {
+            return cuts(source, target) || bothWays && cuts(target, source);
         }
 
         private boolean cuts(int source, int target) {
@@ -139,12 +144,13 @@ public interface Rule {
 
         @Override
         public boolean blocks(Journey packet) {
-            return picked.test(packet) && rule.blocks(packet);
+            return rule.blocks(packet) && picked.test(packet);
         }
 
         @Override
-        public boolean holds(Journey packet, LongConsumer arrival) {
-            return picked.test(packet) && rule.holds(packet, arrival);
+        public @Nullable Hold holder(Journey packet, long due) {
+            Hold hold = rule.holder(packet, due);
+            return hold != null && picked.test(packet) ? hold : null;
         }
     }
 

@@ -2,7 +2,9 @@ package dev.detsim.net.model.tcp;
 
 import dev.detsim.core.time.EventQueue;
 import dev.detsim.net.model.Link;
+import dev.detsim.net.model.rule.Journey;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Acknowledgements and window updates on their way back to the sender. They are looked at when the sender does something, and
@@ -30,7 +32,8 @@ final class Acks extends EventQueue.Event {
 
     /** The receiver says how far it has come, and how far the sender may go: now, or later if that is {@code putOff}. */
     void send(long now, boolean putOff) {
-        long travel = flow.back.travel(now, 0);
+        Journey packet = flow.back.packet(now, 0);
+        long travel = flow.back.travel(now, packet);
         lost = travel == Link.LOST;
         if (lost) {
             flow.sender.lost(now, now);
@@ -41,12 +44,12 @@ final class Acks extends EventQueue.Event {
         }
         last = Math.max(last, now + travel);
         latest = putOff ? now + DELAY : 0;
-        add(putOff ? last + DELAY : last);
+        add(putOff ? last + DELAY : last, packet);
         watch();
     }
 
-    private void add(long arrival) {
-        records.add(flow.receiver.position(), flow.receiver.advertise(), arrival, flow.wire.landed());
+    private void add(long arrival, @Nullable Journey packet) {
+        records.add(flow.receiver.position(), flow.receiver.advertise(), arrival, flow.wire.landed(), packet);
     }
 
     /** Whether one was put off and has not set out. */
@@ -63,7 +66,7 @@ final class Acks extends EventQueue.Event {
     void hurry(long arrival) {
         if (lost) {
             lost = false;
-            add(Long.MAX_VALUE);
+            add(Long.MAX_VALUE, null);
         }
         if (records.isEmpty() || records.peekNewest(ARRIVAL) <= arrival) {
             return;
@@ -71,10 +74,11 @@ final class Acks extends EventQueue.Event {
         long position = records.peekNewest(POSITION);
         long limit = records.peekNewest(LIMIT);
         long landed = records.peekNewest(LANDED);
+        Journey packet = records.newestPacket();
         while (!records.isEmpty() && records.peekNewest(ARRIVAL) > arrival) {
             records.removeNewest();
         }
-        records.add(position, limit, arrival, landed);
+        records.add(position, limit, arrival, landed, packet);
         last = arrival;
         latest = 0;
         flow.network.queue().cancel(this);
@@ -83,14 +87,17 @@ final class Acks extends EventQueue.Event {
 
     /** Tells the sender of all that has arrived by now. */
     void collect(long now) {
-        while (!records.isEmpty() && records.peek(ARRIVAL) <= now && !isHeld()) {
+        while (!records.isEmpty() && records.peek(ARRIVAL) <= now && !isHeld(now)) {
             flow.sender.acknowledge(now, records.peek(POSITION), records.peek(LIMIT), records.peek(LANDED));
             records.remove();
         }
     }
 
-    private boolean isHeld() {
-        held = held || flow.back.holds(release);
+    private boolean isHeld(long now) {
+        if (records.packet() == null) {
+            records.packet(flow.back.packet(now, 0));
+        }
+        held = held || flow.back.holds(records.packet(), records.peek(ARRIVAL), release);
         return held;
     }
 

@@ -7,6 +7,7 @@ import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Link;
 import dev.detsim.net.model.Network;
 import dev.detsim.net.model.Pollable;
+import dev.detsim.net.model.rule.Journey;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
 
@@ -214,9 +215,11 @@ final class ControlBlock {
 
     private static void sendReset(long now, Flow flow) {
         Link there = flow.there.renewed();
-        long travel = there.travel(now, 0);
+        Journey packet = there.packet(now, 0);
+        long travel = there.travel(now, packet);
         if (travel != Link.LOST) {
-            flow.network.queue().at(flow.wire.behind(now + travel), at -> there.arrive(at, _ -> flow.to.reset()));
+            flow.network.queue().at(flow.wire.behind(now + travel),
+                    at -> there.arrive(at, packet, _ -> flow.to.reset()));
         }
     }
 

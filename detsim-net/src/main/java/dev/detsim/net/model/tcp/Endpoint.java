@@ -5,9 +5,11 @@ import dev.detsim.net.model.Check;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.ErrnoException;
 import dev.detsim.net.model.HostStack;
+import dev.detsim.net.model.Link;
 import dev.detsim.net.model.Pollable;
 import dev.detsim.net.model.rule.Journey;
 import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -131,6 +133,17 @@ public final class Endpoint implements Pollable {
         return block.outgoing().sender.write(now, from, offset, length);
     }
 
+    /**
+     * Returns how many bytes it can write if its peer reads none. Linux doubles the sizes that a program sets (socket(7)). A server on the same
+     * host stands for a remote one, so the automatic sizes are those of Ethernet.
+     */
+    public int roomWithoutReader() {
+        int send = block.settings.sendBuffer();
+        int receive = block.outgoing().to.settings.receiveBuffer();
+        return (send == TcpSettings.AUTOMATIC ? Link.SEND_BUFFER : 2 * send)
+                + (receive == TcpSettings.AUTOMATIC ? Receiver.FIRST_WINDOW : 2 * receive);
+    }
+
     /** Whether the peer does not read urgent data as any other: it drops it, and there is no need to send it. */
     public boolean dropsUrgentData() {
         return isEstablished() && !block.finished() && !block.outgoing().to.settings.urgentInline();
@@ -169,13 +182,26 @@ public final class Endpoint implements Pollable {
     /** Whether it is connected, and {@code picked} says so of what its peer sends. */
     public boolean gets(long now, Predicate<Journey> picked) {
         Flow in = block.incoming();
-        return in != null && isEstablished() && in.there.carries(now, picked);
+        return in != null && (isEstablished() || isConnecting() && in.from.isEstablished()) && !in.there.local()
+                && in.there.carries(now, picked);
+    }
+
+    /** Returns the server's end of its connection while the last packet of the handshake is on its way there. */
+    public Optional<Endpoint> halfOpenPeer() {
+        Flow in = block.incoming();
+        return in != null && isEstablished() && in.from.isConnecting() ? Optional.of(new Endpoint(in.from))
+                : Optional.empty();
+    }
+
+    /** Returns whether it is connected to a socket of its own host, and {@code picked} says so of what it sends. */
+    public boolean sendsWithinHost(long now, Predicate<Journey> picked) {
+        return isWithinHost() && block.outgoing().there.carries(now, picked);
     }
 
     /** Returns whether it is connected, not yet silent, and {@code picked} says so of what it or its peer sends. */
     public boolean carries(long now, Predicate<Journey> picked) {
         Flow in = block.incoming();
-        return in != null && isEstablished() && !in.there.isDropped()
+        return in != null && isEstablished() && !in.there.isDropped() && !in.there.local()
                 && (in.there.carries(now, picked) || in.back.carries(now, picked));
     }
 

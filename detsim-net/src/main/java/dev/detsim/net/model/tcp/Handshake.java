@@ -7,6 +7,7 @@ import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Link;
 import dev.detsim.net.model.Network;
 import dev.detsim.net.model.Pollable;
+import dev.detsim.net.model.rule.Journey;
 import java.util.function.LongConsumer;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -88,10 +89,11 @@ final class Handshake extends EventQueue.Event implements ControlBlock.Attempt {
 
     /** Has {@code arrival} run when a segment that sets out now arrives, if it does. */
     void send(long now, Link link, LongConsumer arrival) {
-        long nanos = link.travel(now, 0);
+        Journey packet = link.packet(now, 0);
+        long nanos = link.travel(now, packet);
         if (nanos != Link.LOST) {
             travel = nanos;
-            arrive(now + nanos, link, arrival);
+            arrive(now + nanos, link, packet, arrival);
         }
     }
 
@@ -102,16 +104,17 @@ final class Handshake extends EventQueue.Event implements ControlBlock.Attempt {
 
     /** Within a host the server has the connection before the client's {@code connect} returns. */
     private void sendAck(long now, HalfOpen answering) {
-        long nanos = there.travel(now, 0);
+        Journey packet = there.packet(now, 0);
+        long nanos = there.travel(now, packet);
         if (there.local()) {
             answering.confirmed(now);
         } else if (nanos != Link.LOST) {
-            arrive(client.outgoing().wire.behind(now + nanos), there, answering::confirmed);
+            arrive(client.outgoing().wire.behind(now + nanos), there, packet, answering::confirmed);
         }
     }
 
-    private void arrive(long at, Link link, LongConsumer arrival) {
-        network.queue().at(at, now -> link.arrive(now, arrival));
+    private void arrive(long at, Link link, @Nullable Journey packet, LongConsumer arrival) {
+        network.queue().at(at, now -> link.arrive(now, packet, arrival));
     }
 
     private void sendSyn(long now) {

@@ -3,6 +3,7 @@ package dev.detsim.net.model.tcp;
 import dev.detsim.core.time.EventQueue;
 import dev.detsim.net.model.Errno;
 import dev.detsim.net.model.Link;
+import dev.detsim.net.model.rule.Journey;
 import dev.detsim.net.model.tcp.TcpSettings.Patience;
 
 /** The keep-alive timer, which asks a silent peer whether it is still there (RFC 1122, 4.2.3.6). */
@@ -46,13 +47,17 @@ final class KeepAlive extends EventQueue.Event {
     private void probe(long now, Patience patience) {
         block.network.queue().put(this, now + patience.interval());
         Flow out = block.outgoing();
-        long there = out.there.travel(now, 0);
-        if (there == Link.LOST || out.to.turnsAway(now + there, 0)) {
+        var _ = out.there.probe(now, at -> answer(at, out));
+    }
+
+    private void answer(long now, Flow out) {
+        if (out.to.turnsAway(now, 0)) {
             return;
         }
-        long back = out.back.travel(now + there, 0);
+        Journey packet = out.back.packet(now, 0);
+        long back = out.back.travel(now, packet);
         if (back != Link.LOST) {
-            block.network.queue().at(now + there + back, block::heard);
+            block.network.queue().at(now + back, at -> out.back.arrive(at, packet, block::heard));
         }
     }
 }

@@ -5,7 +5,7 @@ import dev.detsim.net.model.Pollable;
 /** The receiving end of a {@link Flow}: the receive buffer, the window, and when to acknowledge. */
 final class Receiver {
     /** The window of a new socket: half of {@code net.ipv4.tcp_rmem}'s second number. */
-    private static final int FIRST_WINDOW = 65_536;
+    static final int FIRST_WINDOW = 65_536;
     /** The largest that it grows to: half of the third number. */
     private static final int LARGEST_WINDOW = 3 << 20;
     private final Flow flow;

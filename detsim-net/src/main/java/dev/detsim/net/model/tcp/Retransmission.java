@@ -2,7 +2,6 @@ package dev.detsim.net.model.tcp;
 
 import dev.detsim.core.time.EventQueue;
 import dev.detsim.net.model.Errno;
-import dev.detsim.net.model.Link;
 
 /**
  * The retransmission timer of a {@link Sender} (RFC 6298 with the constants of Linux), which begins with a tail loss probe
@@ -86,11 +85,14 @@ final class Retransmission extends EventQueue.Event {
 
     /** Asks the receiver to repeat itself, as a retransmission of what has arrived or a zero-window probe does. */
     private void ask(long now) {
-        long there = flow.there.travel(now, 0);
-        if (there == Link.LOST) {
+        if (!flow.there.probe(now, this::answer)) {
             lost(now, now);
-        } else if (!flow.to.turnsAway(now + there, 0)) {
-            flow.acks.send(now + there, false);
+        }
+    }
+
+    private void answer(long now) {
+        if (!flow.to.turnsAway(now, 0)) {
+            flow.acks.send(now, false);
         }
     }
 

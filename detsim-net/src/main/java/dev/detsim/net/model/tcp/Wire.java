@@ -2,6 +2,8 @@ package dev.detsim.net.model.tcp;
 
 import dev.detsim.core.time.EventQueue;
 import dev.detsim.net.model.Link;
+import dev.detsim.net.model.rule.Journey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The segments of one direction that are on their way, in order: none overtakes one that set out earlier. The event
@@ -28,17 +30,31 @@ final class Wire extends EventQueue.Event {
     void send(long now, long begin, long end) {
         launched++;
         flow.network.tap().transfers(flow.from.id, begin, end, false);
-        long travel = flow.there.travel(now, (int) (Math.min(end, flow.sender.written()) - begin),
-                flow.messages.inSegment(begin, end));
+        int length = length(begin, end);
+        Journey packet = flow.there.packet(now, length);
+        long travel = flow.there.travel(now, length, packet, flow.messages.inSegment(begin, end));
         flow.network.tap().transferEnds();
         if (travel == Link.LOST) {
             flow.losses.add(begin, end, now);
             flow.sender.lost(now, now);
         } else {
-            segments.add(end, behind(now + travel), now, begin);
-            schedule();
+            segments.add(end, behind(now + travel), now, begin, packet);
+            schedule(now);
             flow.from.answers(now, last);
         }
+    }
+
+    /** Returns the bytes of data between two positions. FIN has a position, but is no byte. */
+    private int length(long begin, long end) {
+        return (int) (Math.min(end, flow.sender.written()) - begin);
+    }
+
+    /** Returns the first segment as the rules see it, even if it has set out before there were any. */
+    private @Nullable Journey first(long now) {
+        if (segments.packet() == null) {
+            segments.packet(flow.there.packet(now, length(segments.peek(BEGIN), segments.peek(END))));
+        }
+        return segments.packet();
     }
 
     /** The moment at which what would arrive at {@code arrival} does: not before what set out earlier. */
@@ -68,11 +84,11 @@ final class Wire extends EventQueue.Event {
 
     @Override
     protected void happen(long now) {
-        held = flow.there.holds(this::released);
+        held = flow.there.holds(first(now), now, this::released);
         if (held) {
             return;
         }
-        if (flow.there.cut() || flow.to.isFull()) {
+        if (flow.there.cut(first(now)) || flow.to.isFull()) {
             cutOff(now);
         } else {
             arrive(now);
@@ -87,21 +103,22 @@ final class Wire extends EventQueue.Event {
 
     private void cutOff(long now) {
         long sentAt = segments.peek(SENT_AT);
-        while (!segments.isEmpty()) {
+        do {
             flow.losses.add(segments.peek(BEGIN), segments.peek(END), segments.peek(SENT_AT));
             segments.remove();
-        }
+        } while (!segments.isEmpty() && (flow.to.isFull() || flow.there.isBlocked(first(now))));
+        schedule(now);
         flow.sender.lost(now, sentAt);
     }
 
     private void arrive(long now) {
         long sentAt = 0;
-        while (!segments.isEmpty() && segments.peek(ARRIVAL) <= now) {
+        while (!segments.isEmpty() && segments.peek(ARRIVAL) <= now && !flow.there.wouldStop(first(now), now)) {
             sentAt = segments.peek(SENT_AT);
             land(segments.peek(BEGIN), segments.peek(END), sentAt);
             segments.remove();
         }
-        schedule();
+        schedule(now);
         flow.receiver.arrive(now, flow.losses.complete(reached), now - sentAt);
     }
 
@@ -113,9 +130,9 @@ final class Wire extends EventQueue.Event {
         }
     }
 
-    private void schedule() {
+    private void schedule(long now) {
         if (!held && !pending() && !segments.isEmpty()) {
-            flow.network.queue().put(this, segments.peek(ARRIVAL));
+            flow.network.queue().put(this, Math.max(now, segments.peek(ARRIVAL)));
         }
     }
 }
