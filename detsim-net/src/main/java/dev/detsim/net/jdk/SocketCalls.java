@@ -251,7 +251,7 @@ public final class SocketCalls implements DetsimSocketCalls {
     @Override
     public int datagramSocket(boolean both) throws IOException {
         NetworkErrors.ensureRoom(sockets);
-        return open(new UdpSocket(sockets), both);
+        return open(new UdpSocket(sockets, both), both);
     }
 
     @Override

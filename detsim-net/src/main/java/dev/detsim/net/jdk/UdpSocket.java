@@ -8,6 +8,7 @@ import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.udp.Datagram;
 import dev.detsim.net.model.udp.DatagramEndpoint;
 import dev.detsim.net.model.udp.Groups;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
@@ -22,14 +23,18 @@ final class UdpSocket implements InetSocket {
     private static final int ETHERNET = 2;
     private final OpenSockets sockets;
     private final Owner process;
+    private final boolean isDualStack;
     private final TcpOptions options = TcpOptions.ofDatagrams();
     private Watcher watcher = Watcher.NONE;
     private final Groups groups = new Groups();
     private int multicastInterface;
     private @Nullable DatagramEndpoint endpoint;
+    /** The error of each attempt to send or connect over IPv4; null for none. */
+    private @Nullable Errno sendError;
 
-    /** A new socket of the calling process. */
-    UdpSocket(OpenSockets sockets) {
+    /** A new socket of the calling process; {@code isDualStack} if it is one of IPv6, which also speaks IPv4. */
+    UdpSocket(OpenSockets sockets, boolean isDualStack) {
+        this.isDualStack = isDualStack;
         this.sockets = sockets;
         process = sockets.process();
         sockets.opened(process, this);
@@ -41,16 +46,38 @@ final class UdpSocket implements InetSocket {
 
     @Override
     public void bind(InetAddress address, int port) throws SocketException, ErrnoException {
+        if (address instanceof Inet6Address group && (group.isMCLinkLocal() || group.isMCNodeLocal())
+                && group.getScopeId() == 0) {
+            throw new ErrnoException(Errno.EINVAL); // Such a group exists once on each interface.
+        }
+        if (!isDualStack && (address.getAddress()[0] & 0x7f) == 0x7f && address.getAddress()[3] == -1) {
+            throw new ErrnoException(Errno.EADDRNOTAVAIL); // The JDK's native code refuses 127.x.x.255 and 255.x.x.255.
+        }
         HostStack host = sockets.host(process.host());
         InetSocketAddress local = new InetSocketAddress(Addresses.reachable(address), port);
         endpoint = DatagramEndpoint.open(
                 host.bindDatagrams(sockets.now(), local, options.reuseAddress(), options.reusePort()),
                 options.get(StandardSocketOptions.SO_RCVBUF), groups);
         endpoint.watch(watcher);
+        if (isDualStack && !(address instanceof Inet6Address) && host.isShared(address)) {
+            boolean isOfSubnet = !address.isMulticastAddress() && address.getAddress()[0] != -1;
+            sendError = isOfSubnet ? Errno.ENETUNREACH : Errno.EINVAL;
+        }
+    }
+
+    /**
+     * A socket that is bound to a group or a broadcast address sends from an address of its host. However, Linux makes a bound IPv4 address the
+     * source of a dual-stack socket, and then finds no route.
+     */
+    private void checkSource(InetAddress target) throws ErrnoException {
+        if (sendError != null) {
+            throw new ErrnoException(target instanceof Inet6Address ? Errno.EAFNOSUPPORT : sendError);
+        }
     }
 
     @Override
-    public void connect(InetAddress address, int port) throws SocketException {
+    public void connect(InetAddress address, int port) throws SocketException, ErrnoException {
+        checkSource(address);
         sockets.meet(address);
         bound().connect(new InetSocketAddress(Addresses.reachable(address), port));
     }
@@ -73,6 +100,7 @@ final class UdpSocket implements InetSocket {
     }
 
     private void send(InetSocketAddress target, byte[] bytes) throws ErrnoException {
+        checkSource(target.getAddress());
         if (target.getAddress().isMulticastAddress()) {
             bound().multicast(sockets.now(), target, bytes, multicastInterface == 0 ? ETHERNET : multicastInterface,
                     options.get(StandardSocketOptions.IP_MULTICAST_LOOP),

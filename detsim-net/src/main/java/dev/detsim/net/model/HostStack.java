@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The network stack of a host: its address and its ports. */
 public final class HostStack {
+    private static final InetAddress LOOPBACK = InetAddress.ofLiteral("127.0.0.1");
     private final Network network;
     private final int number;
     private final InetAddress address;
@@ -68,6 +69,9 @@ public final class HostStack {
     /** Takes a TCP port; 0 for an ephemeral one. */
     public Binding bind(long now, InetSocketAddress local, boolean reuseAddress, boolean reusePort)
             throws ErrnoException {
+        if (local.getAddress().isMulticastAddress() && local.getAddress().getAddress().length != 4) {
+            throw new ErrnoException(Errno.EINVAL);
+        }
         refuseForeign(local);
         return tcp.bind(now, local, reuseAddress, reusePort);
     }
@@ -80,7 +84,7 @@ public final class HostStack {
     }
 
     private void refuseForeign(InetSocketAddress local) throws ErrnoException {
-        if (!local.getAddress().isAnyLocalAddress() && !isOwn(local.getAddress())) {
+        if (!local.getAddress().isAnyLocalAddress() && !isOwn(local.getAddress()) && !isShared(local.getAddress())) {
             throw new ErrnoException(Errno.EADDRNOTAVAIL);
         }
     }
@@ -103,6 +107,9 @@ public final class HostStack {
         if (bound.getClass() != remote.getAddress().getClass()) {
             throw new ErrnoException(bound.getAddress().length == 4 ? Errno.EAFNOSUPPORT : Errno.ENETUNREACH);
         }
+        if (isShared(bound)) {
+            return towards(remote);
+        }
         if (bound.isLoopbackAddress() && !isOwn(remote.getAddress())) {
             throw new ErrnoException(Errno.EINVAL);
         }
@@ -112,7 +119,7 @@ public final class HostStack {
     private InetAddress towards(InetSocketAddress remote) throws ErrnoException {
         InetAddress target = remote.getAddress();
         if (isOwn(target)) {
-            return target;
+            return target.isLoopbackAddress() && isBroadcast(target) ? LOOPBACK : target;
         }
         for (InetAddress each : addresses) {
             if (each.getClass() == target.getClass()) {
@@ -147,11 +154,16 @@ public final class HostStack {
         return udp.listenersAt(target);
     }
 
-    /** Whether an address stands for all hosts on the Ethernet. */
+    /** Whether an address stands for all hosts on the Ethernet, or on the loopback network. */
     public boolean isBroadcast(InetAddress target) {
         byte[] bytes = target.getAddress();
-        return bytes.length == 4 && (bytes[0] == -1 || isNear(target)) && bytes[1] == -1 && bytes[2] == -1
-                && bytes[3] == -1;
+        return bytes.length == 4 && bytes[1] == -1 && bytes[2] == -1 && bytes[3] == -1
+                && (bytes[0] == -1 || target.isLoopbackAddress() || isNear(target));
+    }
+
+    /** Returns whether an address is that of a group or a broadcast. A socket that is bound to one receives only what is sent there. */
+    public boolean isShared(InetAddress target) {
+        return target.isMulticastAddress() || isBroadcast(target);
     }
 
     /** Whether an address is on the same Ethernet, where ARP looks for it: the first byte names the network. */

@@ -67,7 +67,7 @@ public final class DatagramEndpoint implements Pollable {
 
     /** The address that others see, as far as it is known. */
     public InetSocketAddress local() throws ErrnoException {
-        return peer == null ? binding.address() : source(peer);
+        return peer == null || host.isShared(binding.address().getAddress()) ? binding.address() : source(peer);
     }
 
     private InetSocketAddress source(InetSocketAddress target) throws ErrnoException {
@@ -89,7 +89,7 @@ public final class DatagramEndpoint implements Pollable {
     public void broadcast(long now, InetSocketAddress target, byte[] bytes) throws ErrnoException {
         raise();
         InetSocketAddress from = source(target);
-        for (HostStack each : List.copyOf(network.hosts())) {
+        for (HostStack each : target.getAddress().isLoopbackAddress() ? List.of(host) : List.copyOf(network.hosts())) {
             sendToAll(now, new Datagram(from, bytes), each, target, _ -> true);
         }
     }
