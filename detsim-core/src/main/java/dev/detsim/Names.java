@@ -16,7 +16,7 @@ public interface Names {
     /** Nobody knows {@code name} any more; if it is that of a node, it is the node's again. */
     void remove(String name);
 
-    /** Each look-up fails after this time, as if no name server answered; only {@code localhost} is known. */
+    /** Each look-up fails after this time, as if no name server answered; only {@code localhost} and the names in {@code jdk.net.hosts.file} are known. */
     Fault failure(Duration after);
 
     /** Each look-up takes time: uniformly drawn between the two, both included. */

@@ -12,8 +12,6 @@ import dev.detsim.net.model.tcp.Endpoint;
 final class FaultyPeer implements Gateway {
     /** The nanoseconds between the two parts of a short read. */
     private static final long GAP = 1_000_000;
-    /** The bytes that a sender can write until it notices that the peer reads none: a send buffer of 16 KiB, and a window of 64 KiB. */
-    private static final int BUFFERED = 80 * 1024;
 
     private final DriverContext context;
     private final Endpoint end;
@@ -67,7 +65,7 @@ final class FaultyPeer implements Gateway {
         } else if (fault == CallError.CLOSED && dropped > 0) {
             throw new ErrnoException(Errno.EPIPE);
         }
-        int taken = Math.min(length, BUFFERED - dropped);
+        int taken = Math.clamp(end.roomWithoutReader() - dropped, 0, length);
         dropped += taken;
         return taken;
     }
@@ -81,7 +79,7 @@ final class FaultyPeer implements Gateway {
     public int ready(int ofEndpoint, int interest) {
         return switch (fault) {
             case CLOSED -> interest & (Pollable.READ | Pollable.WRITE);
-            case STALLED -> dropped < BUFFERED ? interest & Pollable.WRITE : 0;
+            case STALLED -> dropped < end.roomWithoutReader() ? interest & Pollable.WRITE : 0;
             default -> isHolding ? ofEndpoint & Pollable.WRITE : ofEndpoint;
         };
     }

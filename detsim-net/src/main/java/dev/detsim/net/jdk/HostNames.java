@@ -21,18 +21,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Host names: those that a test has set, those of the nodes, and {@code localhost}. What the JDK remembers is not asked for here. */
 public final class HostNames implements Names {
+    private static final String LOCALHOST = "localhost";
     private static final byte[] LOOPBACK = {127, 0, 0, 1};
     private final DriverContext context;
     private final OpenSockets sockets;
     private final Draws draws;
     private final Map<String, List<InetAddress>> records = new LinkedHashMap<>();
-    private final List<Latency> delays = new ArrayList<>();
+    private final List<Delay> delays = new ArrayList<>();
+    /** The calls of {@link #failure} before the first question to a name server; null after it. */
+    private @Nullable List<ScriptedCall> unmet = new ArrayList<>();
     private final List<Duration> failures = new ArrayList<>();
+
+    private record Delay(Latency latency, Optional<ScriptedCall> call) {
+    }
 
     /** The names in {@code context}'s world. */
     public HostNames(DriverContext context, OpenSockets sockets) {
@@ -43,21 +50,16 @@ public final class HostNames implements Names {
 
     /** All addresses of {@code name}, IPv4 first as glibc sorts them; an address as text is its own. */
     public InetAddress[] lookup(String name) throws UnknownHostException {
-        if (context.calls().failsAnyCall()
-                && sockets.errorOf(SystemCall.RESOLVE, "of " + name, Calls.Peer.NONE).isPresent()) {
-            throw new UnknownHostException(name + ": " + CallError.EAI_AGAIN.message());
-        }
-        if (name.equalsIgnoreCase("localhost")) {
+        if (name.equalsIgnoreCase(LOCALHOST)) {
             return new InetAddress[] {InetAddress.getByAddress(name, LOOPBACK)};
         }
-        for (Latency delay : List.copyOf(delays)) {
-            context.work(() -> delay.draw(draws));
+        List<InetAddress> found = HostsFile.addresses(name);
+        if (found.isEmpty()) {
+            if (parsed(name) == null) {
+                askServer(name);
+            }
+            found = addresses(name);
         }
-        if (!failures.isEmpty()) {
-            context.work(() -> failures.getFirst().toNanos());
-            throw new UnknownHostException(name + ": Temporary failure in name resolution");
-        }
-        List<InetAddress> found = addresses(name);
         InetAddress[] named = new InetAddress[found.size()];
         for (int i = 0; i < named.length; i++) {
             named[i] = InetAddress.getByAddress(name, found.get(i).getAddress());
@@ -65,11 +67,32 @@ public final class HostNames implements Names {
         return named;
     }
 
-    private List<InetAddress> addresses(String name) throws UnknownHostException {
-        List<InetAddress> listed = HostsFile.addresses(name);
-        if (!listed.isEmpty()) {
-            return listed;
+    /** Applies the faults of the name service. */
+    private void askServer(String name) throws UnknownHostException {
+        if (context.calls().failsAnyCall() && !isOwnName(name)
+                && sockets.errorOf(SystemCall.RESOLVE, "of " + name, Calls.Peer.NONE).isPresent()) {
+            throw new UnknownHostException(name + ": " + CallError.EAI_AGAIN.message());
         }
+        if (unmet != null) {
+            unmet.forEach(ScriptedCall::met);
+            unmet = null;
+        }
+        for (Delay delay : List.copyOf(delays)) {
+            delay.call.ifPresent(ScriptedCall::met);
+            context.work(() -> delay.latency.draw(draws));
+        }
+        if (!failures.isEmpty()) {
+            context.work(() -> failures.getFirst().toNanos());
+            throw new UnknownHostException(name + ": Temporary failure in name resolution");
+        }
+    }
+
+    /** A machine's own name is normally in its {@code /etc/hosts}, so only the test's own faults affect it. */
+    private boolean isOwnName(String name) {
+        return context.process().host().name().equalsIgnoreCase(name);
+    }
+
+    private List<InetAddress> addresses(String name) throws UnknownHostException {
         List<InetAddress> set = records.get(name.toLowerCase(Locale.ROOT));
         Host host = hostNamed(name);
         return set != null ? set : host == null ? List.of(literal(name)) : sockets.host(host).addresses();
@@ -89,7 +112,7 @@ public final class HostNames implements Names {
 
     private String simulatedName(InetAddress address) {
         if (address.isLoopbackAddress()) {
-            return "localhost";
+            return LOCALHOST;
         }
         Host host = sockets.hostAt(address);
         return host != null ? host.name()
@@ -123,6 +146,10 @@ public final class HostNames implements Names {
     @Override
     public void set(String name, String... addresses) {
         requireNonNull(name, "host name [null]: expected a name, such as db.example.com");
+        if (name.equalsIgnoreCase(LOCALHOST) || parsed(name) != null) {
+            throw new IllegalArgumentException("host name [" + name + "]: expected a name that a name server answers,"
+                    + " such as db.example.com; make your program use such a name");
+        }
         if (addresses.length == 0) {
             throw new IllegalArgumentException(
                     "host name [" + name + "] has no address: expected at least one IP address or node name");
@@ -150,12 +177,14 @@ public final class HostNames implements Names {
     public Fault failure(Duration after) {
         Duration patience = Duration.ofNanos(after.toNanos());
         failures.add(patience);
+        ScriptedCall.current(context, "failure").ifPresent(unmet == null ? ScriptedCall::met : unmet::add);
         return () -> failures.removeIf(each -> each == patience);
     }
 
     @Override
     public Fault slow(Duration least, Duration most) {
-        Latency delay = new Latency.Uniform(least.toNanos(), most.toNanos());
+        Delay delay =
+                new Delay(new Latency.Uniform(least.toNanos(), most.toNanos()), ScriptedCall.current(context, "slow"));
         delays.add(delay);
         return () -> delays.removeIf(each -> each == delay);
     }

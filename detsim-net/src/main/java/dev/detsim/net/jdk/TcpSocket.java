@@ -45,6 +45,9 @@ final class TcpSocket implements InetSocket, StreamSocket {
     private boolean accepted;
     private boolean inputClosed;
     private boolean closed;
+    /** The unread bytes that the program knows to have arrived. No peer can delay them or take them back. */
+    private int announced;
+    private boolean hasReadEnd;
 
     /** A new socket of the calling process. */
     TcpSocket(OpenSockets sockets, TcpOptions options) {
@@ -204,17 +207,25 @@ final class TcpSocket implements InetSocket, StreamSocket {
 
     @Override
     public int available() {
+        announced = gateway instanceof FaultyPeer ? Math.max(announced, readable()) : readable();
+        return announced;
+    }
+
+    private int readable() {
         return gateway == null ? connected().available() : gateway.available();
     }
 
     @Override
     public int tryRead(byte[] to, int offset, int length) throws ErrnoException {
         if (hasCallErrors()) {
-            sockets.context.calls().receives(available() > 0);
+            sockets.context.calls().receives(readable() > 0);
         }
-        injectIfDue(SystemCall.RECEIVE, "from");
-        int n = gateway == null ? connected().read(sockets.now(), to, offset, length)
-                : gateway.read(to, offset, length);
+        if (!sockets.context.calls().failsAnyCall() || announced == 0 && !hasReadEnd && !inputClosed) {
+            injectIfDue(SystemCall.RECEIVE, "from");
+        }
+        int n = read(to, offset, length);
+        announced -= Math.clamp(n, 0, announced);
+        hasReadEnd |= n < 0;
         if (n > 0) {
             calls().read(to, offset, n);
         } else if (n < 0) {
@@ -222,6 +233,13 @@ final class TcpSocket implements InetSocket, StreamSocket {
         }
         sockets.arm();
         return n == 0 && inputClosed ? -1 : n;
+    }
+
+    private int read(byte[] to, int offset, int length) throws ErrnoException {
+        if (gateway instanceof FaultyPeer && gateway.available() < announced) {
+            return connected().read(sockets.now(), to, offset, Math.min(length, announced));
+        }
+        return gateway == null ? connected().read(sockets.now(), to, offset, length) : gateway.read(to, offset, length);
     }
 
     @Override
