@@ -1,6 +1,5 @@
 package dev.detsim.workload;
 
-import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.BankChecker;
 import dev.detsim.check.BankOp;
@@ -14,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Transfers money between accounts, and finds a total that changes and negative balances. See {@link BankChecker}. */
+/** Transfers money between accounts, and finds a total that changes, negative balances, and a bank that moves no money. See {@link BankChecker}. */
 public final class BankWorkload extends Workload<BankWorkload.Client, BankOp, List<Long>> {
     private final int accounts;
     private final long balance;
@@ -64,9 +63,11 @@ public final class BankWorkload extends Workload<BankWorkload.Client, BankOp, Li
         return transfer(from, to, 1 + random.nextLong(balance)).readBackWith(read());
     }
 
+    /** A retry moves the smallest amount, because a bank may throw if the account has too little. */
     private static Task<Client, BankOp, List<Long>> transfer(int from, int to, long amount) {
-        return Task.command(new BankOp.Transfer(from, to, amount), List.of(),
-                client -> client.transfer(from, to, amount));
+        return Task.<Client, BankOp, List<Long>>command(new BankOp.Transfer(from, to, amount), List.of(),
+                client -> client.transfer(from, to, amount))
+                .writing(List.of("from " + from, "to " + to), later -> transfer(from, to, 1));
     }
 
     private static Task<Client, BankOp, List<Long>> read() {
@@ -98,8 +99,8 @@ public final class BankWorkload extends Workload<BankWorkload.Client, BankOp, Li
     }
 
     @Override
-    void countEffects(History<BankOp, List<Long>> history, Sim sim) {
-        Effects.countChanges(history, sim);
+    List<Anomaly> checkEffects(Evidence<Client, BankOp, List<Long>> evidence) throws Exception {
+        return evidence.awaitEffects("transfer", Effects::unchangedBalances);
     }
 
     @Override

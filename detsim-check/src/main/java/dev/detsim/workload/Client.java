@@ -2,8 +2,13 @@ package dev.detsim.workload;
 
 import dev.detsim.Sim;
 import dev.detsim.core.access.WorldAccess;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -28,8 +33,14 @@ final class Client<C extends WorkloadClient, I, O> {
     private final ClientSymptoms symptoms;
     private final Sessions<C, I, O> sessions;
     private final Readers<C, I, O> readers;
+    /** For each kind of task and each key that it writes, the latest task if that has thrown or timed out. */
+    private final Map<List<String>, Failed<C, I, O>> failing = new LinkedHashMap<>();
     /** The next of the rounds that follow the timetable. */
     private int nextRound;
+
+    /** A task that has thrown or timed out, with its name in plans. */
+    record Failed<C, I, O>(String name, Task<C, I, O> task, Exception exception) {
+    }
 
     Client(int index, WorkloadRun<C, I, O> run) {
         this.index = index;
@@ -115,8 +126,7 @@ final class Client<C extends WorkloadClient, I, O> {
     /** Takes further turns, whether or not they succeed, as long as a condition on their number holds. */
     boolean keepTrying(IntPredicate isWanted) throws InterruptedException {
         for (int taken = 0; isWanted.test(taken); taken++) {
-            int round = nextRound++;
-            perform(workload.next(turn(round)), Integer.toString(round + 1));
+            performNext(workload::next);
             TimeUnit.NANOSECONDS.sleep(pause());
         }
         return true;
@@ -124,12 +134,54 @@ final class Client<C extends WorkloadClient, I, O> {
 
     /** Takes the next turn of a kind, and returns whether it has succeeded. */
     boolean takeTurnOf(String kind) throws InterruptedException {
-        while (true) {
-            int round = nextRound++;
-            var task = workload.next(turn(round));
-            if (task.kind().equals(kind)) {
-                return perform(task, Integer.toString(round + 1)).isSuccess();
+        return performNextOf(kind).isSuccess();
+    }
+
+    private Session.Result performNextOf(String kind) throws InterruptedException {
+        while (!workload.next(turn(nextRound)).kind().equals(kind)) {
+            nextRound++;
+        }
+        return performNext(workload::next);
+    }
+
+    private Session.Result performNext(Function<Turn, Task<C, I, O>> task) throws InterruptedException {
+        int round = nextRound++;
+        return perform(task.apply(turn(round)), Integer.toString(round + 1));
+    }
+
+    /** Returns whether the latest task of some kind, or the latest write to some key, has thrown or timed out. */
+    boolean hasFailures() {
+        return !failing.isEmpty();
+    }
+
+    /** Repeats each of those tasks until it succeeds. Returns the first one that does not, with its last exception. */
+    Optional<Failed<C, I, O>> retryFailures(long deadline) throws InterruptedException {
+        var byName = new LinkedHashMap<String, Failed<C, I, O>>();
+        failing.values().forEach(failed -> byName.put(failed.name, failed));
+        for (var failed : byName.values()) {
+            var exception = retry(failed, withFewAttempts(deadline));
+            if (exception.isPresent()) {
+                return Optional.of(new Failed<>(failed.name, failed.task, exception.get()));
             }
+        }
+        return Optional.empty();
+    }
+
+    /** An ordinary turn follows each failure, because the task may need another one first, as a send to a full queue needs a poll. */
+    private Optional<Exception> retry(Failed<C, I, O> failed, long deadline) throws InterruptedException {
+        var target = failed.task.target();
+        var exception = failed.exception;
+        while (true) {
+            var result = target.isPresent() ? performNext(target.get().retry()) : performNextOf(failed.task.kind());
+            if (result.isSuccess()) {
+                return Optional.empty();
+            }
+            exception = Objects.requireNonNullElse(result.exception(), exception);
+            if (now() >= deadline) {
+                return Optional.of(exception);
+            }
+            performNext(workload::next);
+            TimeUnit.NANOSECONDS.sleep(pause());
         }
     }
 
@@ -141,14 +193,19 @@ final class Client<C extends WorkloadClient, I, O> {
         return true;
     }
 
-    /** Performs the final tasks, and returns false if one does not succeed in time. One that starts late still gets a few attempts. */
+    /** Performs the final tasks, and returns false if one does not succeed in time. */
     boolean finish(List<Task<C, I, O>> tasks, long deadline) throws InterruptedException {
         for (var task : tasks) {
-            if (!repeat(task, Math.max(deadline, now() + options.recovery.toNanos() / 10))) {
+            if (!repeat(task, withFewAttempts(deadline))) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Returns a deadline that gives a task a few attempts, even if it starts late. */
+    private long withFewAttempts(long deadline) {
+        return Math.max(deadline, now() + options.recovery.toNanos() / 10);
     }
 
     private boolean repeat(Task<C, I, O> task, long deadline) throws InterruptedException {
@@ -186,7 +243,8 @@ final class Client<C extends WorkloadClient, I, O> {
     }
 
     private Session.Result perform(Task<C, I, O> task, String number) throws InterruptedException {
-        suspects.starts(name, nameOf(task, number), task.kind());
+        String taskName = nameOf(task, number);
+        suspects.starts(name, taskName, task.kind());
         symptoms.starts(task);
         var result = workload.isLocal() ? sessions.current().performHere(task) : sessions.perform(task);
         if (result.isSuccess()) {
@@ -201,7 +259,16 @@ final class Client<C extends WorkloadClient, I, O> {
         if (exception != null) {
             tally.threw(exception);
         }
+        if (!number.equals(FINAL) || exception == null) {
+            noteOutcome(task, exception == null ? null : new Failed<>(taskName, task, exception));
+        }
         return result;
+    }
+
+    private void noteOutcome(Task<C, I, O> task, @Nullable Failed<C, I, O> failed) {
+        for (String key : task.target().map(Task.Target::keys).orElse(List.of(""))) {
+            failing.compute(List.of(task.kind(), key), (subject, earlier) -> failed);
+        }
     }
 
     private Turn turn(int round) {

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Finds the servers of a queue or log that deliver no new messages after the faults. The other servers can drain a queue without them, so no
+ * Finds the servers of a queue that deliver no new messages after the faults. The other servers can drain a queue without them, so no
  * guarantee is broken. Some queues also serve only one consumer at a time, and such a server is therefore a likely bug, not a failure.
  */
-record DeliveryProbe(WorkloadRun<QueueWorkload.Client, QueueOp, List<Long>> workload, boolean isLog) {
+record DeliveryProbe(WorkloadRun<QueueWorkload.Client, QueueOp, List<Long>> workload) {
     /** The first pause between a send and a poll, in nanoseconds. Each further pause is twice as long. */
     private static final long FIRST_PAUSE = 100_000_000;
 
@@ -35,14 +35,13 @@ record DeliveryProbe(WorkloadRun<QueueWorkload.Client, QueueOp, List<Long>> work
             List<Client<QueueWorkload.Client, QueueOp, List<Long>>> receivers) throws Exception {
         int start = workload.servers.mark();
         long end = workload.endOfWait(workload.workload.options.recovery.toNanos());
-        var names = receivers.stream().map(client -> client.name).toList();
         boolean hasSent = false;
         for (long pause = FIRST_PAUSE; workload.now() < end; pause *= 2) {
             hasSent |= sender.takeTurnOf("send");
             TimeUnit.NANOSECONDS.sleep(Math.min(pause, end - workload.now()));
             workload.await(workload.start(receivers, Client::tryFinalTasks));
-            if (workload.access.read(workload.history::operations).stream().anyMatch(
-                    each -> each.invoked() >= start && isDelivery(each) && (!isLog || names.contains(each.client())))) {
+            if (workload.access.read(workload.history::operations).stream()
+                    .anyMatch(each -> each.invoked() >= start && isDelivery(each))) {
                 return true;
             }
         }

@@ -86,25 +86,27 @@ public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, Ke
     @Override
     Task<Client, KeyValueOp, Reply> next(Turn turn) {
         String key = "k" + turn.random().nextInt(keys);
-        String value = Long.toString(turn.unique());
         int choice = turn.random().nextInt(4);
         if (choice < 2) {
             return read(key);
         }
-        return (choice == 2 || !hasCompareAndSet ? put(key, value) : compareAndSet(key, value)).readBackWith(read(key));
+        return (choice == 2 || !hasCompareAndSet ? put(key, turn) : compareAndSet(key, turn)).readBackWith(read(key));
     }
 
-    private static Task<Client, KeyValueOp, Reply> put(String key, String value) {
-        return Task.command(new KeyValueOp.Put(key, value), new Reply.Done(), client -> client.put(key, value));
+    private static Task<Client, KeyValueOp, Reply> put(String key, Turn turn) {
+        String value = Long.toString(turn.unique());
+        return Task.<Client, KeyValueOp, Reply>command(new KeyValueOp.Put(key, value), new Reply.Done(),
+                client -> client.put(key, value)).writing(List.of(key), later -> put(key, later));
     }
 
-    private static Task<Client, KeyValueOp, Reply> compareAndSet(String key, String value) {
-        return new Task<>("cas " + key + " to " + value, (client, recorder) -> {
+    private static Task<Client, KeyValueOp, Reply> compareAndSet(String key, Turn turn) {
+        String value = Long.toString(turn.unique());
+        return new Task<Client, KeyValueOp, Reply>("cas " + key + " to " + value, (client, recorder) -> {
             String expected = get(client, recorder, key);
             recorder.query(new KeyValueOp.Cas(key, expected, value),
                     () -> new Reply.Swapped(client.compareAndSet(key, expected, value)));
             return true;
-        });
+        }).writing(List.of(key), later -> compareAndSet(key, later));
     }
 
     private static @Nullable String get(Client client, Recorder<KeyValueOp, Reply> recorder, String key)

@@ -10,6 +10,7 @@ import dev.detsim.check.Transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -82,14 +83,30 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
             int key = turn.round() / ROUNDS_PER_KEY + turn.random().nextInt(ACTIVE_KEYS);
             highestKey = Math.max(highestKey, key);
             steps.add(turn.random().nextBoolean() ? new Transaction.Read("k" + key)
-                    : new Transaction.Append("k" + key, turn.unique() * 10 + steps.size()));
+                    : append("k" + key, turn, steps.size()));
         }
+        return transaction(steps);
+    }
+
+    private static Transaction.Step append(String key, Turn turn, int step) {
+        return new Transaction.Append(key, turn.unique() * 10 + step);
+    }
+
+    private static Task<Client, Transaction, List<List<Long>>> transaction(List<Transaction.Step> steps) {
         var transaction = new Transaction(steps);
-        var readBack = steps.stream().filter(Transaction.Append.class::isInstance).map(Transaction.Step::key)
-                .distinct().<Transaction.Step>map(Transaction.Read::new).toList();
+        var keys = steps.stream().filter(Transaction.Append.class::isInstance).map(Transaction.Step::key).distinct()
+                .toList();
         var task = new Task<>("transaction (" + transaction + ")",
-                readBack.isEmpty() ? "read-only transaction" : "transaction with appends", task(transaction).body());
-        return readBack.isEmpty() ? task : task.readBackWith(task(new Transaction(readBack)));
+                keys.isEmpty() ? "read-only transaction" : "transaction with appends", task(transaction).body());
+        var readBack = keys.stream().<Transaction.Step>map(Transaction.Read::new).toList();
+        return keys.isEmpty() ? task
+                : task.readBackWith(task(new Transaction(readBack))).writing(keys,
+                        later -> transaction(withNewValues(steps, later)));
+    }
+
+    private static List<Transaction.Step> withNewValues(List<Transaction.Step> steps, Turn turn) {
+        return IntStream.range(0, steps.size()).mapToObj(index -> steps.get(index) instanceof Transaction.Append old
+                ? append(old.key(), turn, index) : steps.get(index)).toList();
     }
 
     /** Reads all lists, in transactions that are no longer than the others, so that the same timeout suits them. */
@@ -128,10 +145,10 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
     }
 
     @Override
-    boolean lacks(Operation<Transaction, List<List<Long>>> read, Operation<Transaction, List<List<Long>>> write) {
+    Predicate<Operation<Transaction, List<List<Long>>>> missingFrom(Operation<Transaction, List<List<Long>>> read) {
         var keys = read.input().steps().stream().filter(Transaction.Read.class::isInstance).map(Transaction.Step::key)
                 .toList();
-        return read.outcome() instanceof Outcome.Returned<List<List<Long>>> returned && write.input().steps().stream()
+        return write -> read.outcome() instanceof Outcome.Returned<List<List<Long>>> returned && write.input().steps().stream()
                 .anyMatch(step -> step instanceof Transaction.Append append && keys.contains(append.key())
                         && !returned.output().get(keys.indexOf(append.key())).contains(append.value()));
     }

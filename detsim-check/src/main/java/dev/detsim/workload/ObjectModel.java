@@ -18,9 +18,16 @@ import org.jspecify.annotations.Nullable;
 final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, String, Object> {
     private final Supplier<? extends T> factory;
     private final Map<String, Function<T, Object>> calls;
-    private final boolean mergesStates;
-    /** The object of the previous step. Null if states are merged, because their objects must not change. */
+    private final Merging merging;
+    /** The object of the previous step. Null if states contain their objects, which then must not change. */
     private @Nullable Latest<T> latest;
+
+    /** Which sequences of calls lead to the same state. */
+    private enum Merging {
+        NONE,
+        EQUAL_OBJECTS,
+        EQUAL_TEXTS
+    }
 
     private record Latest<T>(List<String> calls, T model) {
     }
@@ -55,13 +62,13 @@ final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, Stri
     }
 
     ObjectModel(Supplier<? extends T> factory) {
-        this(factory, new TreeMap<>(), false);
+        this(factory, new TreeMap<>(), Merging.NONE);
     }
 
-    private ObjectModel(Supplier<? extends T> factory, Map<String, Function<T, Object>> calls, boolean mergesStates) {
+    private ObjectModel(Supplier<? extends T> factory, Map<String, Function<T, Object>> calls, Merging merging) {
         this.factory = factory;
         this.calls = calls;
-        this.mergesStates = mergesStates;
+        this.merging = merging;
     }
 
     /**
@@ -69,7 +76,12 @@ final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, Stri
      * still behave differently. It can therefore shorten an explanation, but must not decide a verdict.
      */
     ObjectModel<T> merging() {
-        return new ObjectModel<>(factory, calls, true);
+        return new ObjectModel<>(factory, calls, Merging.EQUAL_OBJECTS);
+    }
+
+    /** Returns a model for which all objects that print alike are in the same state. A search may miss an order with it, but one that it finds is valid. */
+    ObjectModel<T> mergingByText() {
+        return new ObjectModel<>(factory, calls, Merging.EQUAL_TEXTS);
     }
 
     /** Gives a call its text in the history, and returns a function that yields its comparable result. */
@@ -109,9 +121,12 @@ final class ObjectModel<T> implements DeterministicModel<ObjectModel.State, Stri
     }
 
     private State state(List<String> performed, T model) {
-        latest = mergesStates ? null : new Latest<>(performed, model);
-        return new State(performed,
-                mergesStates && Values.hasEquals(model.getClass()) ? List.of(model, model.toString()) : performed);
+        latest = merging == Merging.EQUAL_OBJECTS ? null : new Latest<>(performed, model);
+        return new State(performed, switch (merging) {
+            case NONE -> performed;
+            case EQUAL_OBJECTS -> Values.hasEquals(model.getClass()) ? List.of(model, model.toString()) : performed;
+            case EQUAL_TEXTS -> String.valueOf(model.toString());
+        });
     }
 
     private Object perform(String call, T model) {

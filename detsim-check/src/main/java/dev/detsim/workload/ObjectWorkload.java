@@ -1,6 +1,5 @@
 package dev.detsim.workload;
 
-import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
 import dev.detsim.check.Linearizability;
@@ -24,8 +23,9 @@ import java.util.function.Supplier;
  *         .run(sim);
  * }</pre>
  *
- * <p>Each client makes 6 calls by default. Three of them start together with those of the other clients. The rest run one at a time, to fill
+ * <p>Each client makes 6 calls by default. Three of them start together with those of up to five other clients. The rest run one at a time, to fill
  * the object before and to inspect it afterward. Calls have no timeout, so one that blocks for good fails the test as a deadlock.
+ * An operation that throws in every state fails the test too, because it checks nothing.
  *
  * <p>With {@code enumerate = "schedules"}, the test also searches the schedules of many small scenarios. Each has as many calls, but only a few
  * of them are concurrent. This finds bugs that are too rare for the seeds.
@@ -35,17 +35,25 @@ import java.util.function.Supplier;
 public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Object> {
     private static final int CALLS = 6;
     private static final int CONCURRENT_CALLS = 3;
+    /** Maximum number of clients that start together. The time of the check grows with the factorial of the calls that overlap. */
+    private static final int LARGEST_GROUP = 6;
     /** Scenarios are chosen at random, so it takes several times as many as there are to meet most of them. */
     private static final int OVERSAMPLING = 4;
     private static final int MOST_SCENARIOS = 1_000_000;
+    /** A search gives up after about this many calls of the model, which take a second or two. */
+    private static final long MOST_MODEL_CALLS = 20_000_000;
+    /** The steps that a search may take for each call in any case. One that never goes back needs fewer. */
+    private static final int STEPS_PER_CALL = 30;
     private static final String UNDECIDED = "undecided";
 
     private final T object;
+    private final Supplier<? extends T> models;
     private final ObjectModel<T> model;
     private final Map<String, Method<T>> methods = new LinkedHashMap<>();
     private int largestArgument = 4;
 
-    private record Method<T>(String name, int arity, Methods.Operation2<T> body) {
+    /** An operation, with the number of arguments that it uses. */
+    record Method<T>(String name, int arity, Methods.Operation2<T> body) {
     }
 
     /**
@@ -58,8 +66,8 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
         super(client -> new WorkloadClient() {
         });
         this.object = Objects.requireNonNull(object, "the object under test is [null]: expected an object");
-        this.model = new ObjectModel<>(
-                Objects.requireNonNull(model, "the model is [null]: expected a supplier, such as HashMap::new"));
+        models = Objects.requireNonNull(model, "the model is [null]: expected a supplier, such as HashMap::new");
+        this.model = new ObjectModel<>(models);
         options.operations = CALLS;
         options.duration = Duration.ofMillis(100);
     }
@@ -175,7 +183,9 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
     @Override
     double start(Turn turn) {
         int first = turn.ofRun().nextInt(Math.max(1, options.operations - CONCURRENT_CALLS));
-        return turn.round() >= first && turn.round() < first + CONCURRENT_CALLS ? first
+        int groups = (options.clients + LARGEST_GROUP - 1) / LARGEST_GROUP;
+        return turn.round() >= first && turn.round() < first + CONCURRENT_CALLS
+                ? first + (double) (turn.client() % groups) * CONCURRENT_CALLS / groups
                 : turn.round() + (double) turn.client() / options.clients;
     }
 
@@ -191,8 +201,11 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
     }
 
     @Override
-    void countEffects(History<String, Object> history, Sim sim) {
-        Effects.countResults(history, sim);
+    List<Anomaly> checkEffects(Evidence<WorkloadClient, String, Object> evidence) {
+        // A model may block after more calls than a run makes, but even a tiny workload gets the sequences of a default one.
+        int longest = Math.max(options.clients * options.operations, Options.CLIENTS * CALLS);
+        return new ThrowingMethods<>(List.copyOf(methods.values()), models, largestArgument, longest)
+                .check(evidence.operations(), evidence.run.sim);
     }
 
     @Override
@@ -202,16 +215,34 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
 
     @Override
     List<Anomaly> check(History<String, Object> history) {
-        var verdict = Linearizability.check(history, model);
+        // Each step of a search may repeat all earlier calls on a new model.
+        long calls = (long) options.clients * options.operations;
+        long budget = Math.min(Linearizability.BUDGET, MOST_MODEL_CALLS / calls) + STEPS_PER_CALL * calls;
+        var verdict = Linearizability.check(history, model, budget);
         if (verdict instanceof Verdict.Ok) {
             return List.of();
         }
-        if (verdict instanceof Verdict.Unknown<?, ?, ?> unknown) {
-            return List.of(new Anomaly(UNDECIDED, List.of(), UNDECIDED + ": " + unknown.explanation()));
+        if (verdict instanceof Verdict.Unknown) {
+            return checkWithMergedStates(history, budget);
         }
         // Merged states make the explanation cheap, but they can hide the violation.
         var merged = Linearizability.anomalies(history, model.merging());
         return merged.stream().anyMatch(anomaly -> !anomaly.kind().equals(UNDECIDED)) ? merged
                 : Linearizability.anomalies(history, model);
+    }
+
+    /** Only an order that explains the history passes the run. Without one, a violation among equal models is the likely reason. */
+    private List<Anomaly> checkWithMergedStates(History<String, Object> history, long budget) {
+        var verdict = Linearizability.check(history, model.mergingByText(), budget);
+        if (verdict instanceof Verdict.Ok) {
+            return List.of();
+        }
+        if (verdict instanceof Verdict.Violation
+                && Linearizability.check(history, model.merging(), budget) instanceof Verdict.Violation) {
+            return Linearizability.anomalies(history, model.merging());
+        }
+        return List.of(new Anomaly(UNDECIDED, List.of(), UNDECIDED + ": the calls of [" + options.clients + "] clients with ["
+                + options.operations + "] operations each have too many possible orders. Lower Workload.clients or"
+                + " Workload.operations and run more seeds, raise Workload.duration, or give the model a toString that shows its state"));
     }
 }

@@ -9,12 +9,14 @@ import java.util.function.Predicate;
 
 /** The settings of a workload, with their defaults; see the methods of {@link Workload}. */
 final class Options {
+    /** The default number of clients. */
+    static final int CLIENTS = 3;
     /** By default, one in so many planned operations must succeed. */
     private static final int PLANNED_PER_SUCCESS = 10;
     /** Maximum number of planned operations of all clients together. A run visits each, and its history keeps those that were performed. */
     private static final int MOST_PLANNED = 10_000_000;
 
-    int clients = 3;
+    int clients = CLIENTS;
     /** The node of each client; empty if the clients run in the test's process. */
     List<Node> nodes = List.of();
     /** The server of each client, repeated as needed; empty if the test has not named any. */

@@ -1,6 +1,5 @@
 package dev.detsim.workload;
 
-import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.Delivery;
 import dev.detsim.check.History;
@@ -99,14 +98,13 @@ public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp,
         return hasReceived.get();
     }
 
-    /** In a log that must not lose messages, the check finds such a server. */
+    /** Each client of a log must receive messages, so such a server has already failed the run. */
     @Override
     boolean probeServers(WorkloadRun<Client, QueueOp, List<Long>> run) throws Exception {
-        boolean isNeeded = !isLog || delivery == Delivery.AT_MOST_ONCE;
-        if (isNeeded) {
-            new DeliveryProbe(run, isLog).run();
+        if (!isLog) {
+            new DeliveryProbe(run).run();
         }
-        return isNeeded;
+        return !isLog;
     }
 
     @Override
@@ -115,10 +113,9 @@ public final class QueueWorkload extends Workload<QueueWorkload.Client, QueueOp,
     }
 
     @Override
-    void countEffects(History<QueueOp, List<Long>> history, Sim sim) {
-        if (delivery == Delivery.AT_MOST_ONCE) {
-            Effects.countDeliveries(history, isLog, sim);
-        }
+    List<Anomaly> checkEffects(Evidence<Client, QueueOp, List<Long>> evidence) throws Exception {
+        return delivery != Delivery.AT_MOST_ONCE ? List.of()
+                : evidence.awaitEffects("send", isLog ? Effects::silentLog : Effects::silentQueue);
     }
 
     @Override

@@ -85,7 +85,7 @@ final class Servers<I, O> {
                 write -> write.outcome() instanceof Outcome.Returned<O> returned && returned.event() < readsFrom)
                 .filter(isRequired).toList();
         return of(all.stream().filter(
-                read -> read.invoked() >= readsFrom && writes.stream().anyMatch(write -> workload.lacks(read, write)))
+                read -> read.invoked() >= readsFrom && writes.stream().anyMatch(workload.missingFrom(read)))
                 .map(Operation::client).collect(Collectors.toSet()));
     }
 

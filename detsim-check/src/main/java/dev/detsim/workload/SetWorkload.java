@@ -7,7 +7,9 @@ import dev.detsim.check.Outcome;
 import dev.detsim.check.SetChecker;
 import dev.detsim.check.SetOp;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * Adds unique numbers to a set, and finds acknowledged writes that are lost or that come from nowhere. Only the final reads must be complete, so it
@@ -16,6 +18,11 @@ import java.util.List;
 public final class SetWorkload extends Workload<SetWorkload.Client, SetOp, List<Long>> {
     /** One operation in so many is a read. */
     private static final int READS = 10;
+    /**
+     * A workload with several times this many operations reads as many times less often. Each read returns the whole set, so time and memory
+     * would otherwise grow with the square of the operations.
+     */
+    private static final int OPERATIONS_WITH_ALL_READS = 1000;
 
     /** The operations of the set. */
     public interface Client extends WorkloadClient {
@@ -47,7 +54,12 @@ public final class SetWorkload extends Workload<SetWorkload.Client, SetOp, List<
 
     @Override
     Task<Client, SetOp, List<Long>> next(Turn turn) {
-        return turn.random().nextInt(READS) == 0 ? read() : add(turn.unique()).readBackWith(read());
+        int rarity = Math.max(1, options.clients * options.operations / OPERATIONS_WITH_ALL_READS);
+        if (turn.random().nextInt(READS * rarity) == 0) {
+            return read();
+        }
+        var add = add(turn.unique());
+        return rarity == 1 || turn.random().nextInt(rarity) == 0 ? add.readBackWith(read()) : add;
     }
 
     private static Task<Client, SetOp, List<Long>> add(long element) {
@@ -69,10 +81,12 @@ public final class SetWorkload extends Workload<SetWorkload.Client, SetOp, List<
     }
 
     @Override
-    boolean lacks(Operation<SetOp, List<Long>> read, Operation<SetOp, List<Long>> write) {
-        return read.input() instanceof SetOp.Read && write.input() instanceof SetOp.Add add
-                && read.outcome() instanceof Outcome.Returned<List<Long>> returned
-                && !returned.output().contains(add.element());
+    Predicate<Operation<SetOp, List<Long>>> missingFrom(Operation<SetOp, List<Long>> read) {
+        if (!(read.input() instanceof SetOp.Read && read.outcome() instanceof Outcome.Returned<List<Long>> returned)) {
+            return write -> false;
+        }
+        var present = new HashSet<>(returned.output());
+        return write -> write.input() instanceof SetOp.Add add && !present.contains(add.element());
     }
 
     @Override

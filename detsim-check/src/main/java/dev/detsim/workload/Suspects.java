@@ -57,9 +57,14 @@ final class Suspects {
     void blameUnfinished(List<String> clients) {
         var first = unfinished.entrySet().stream().filter(each -> clients.contains(each.getKey().get(0)))
                 .map(Map.Entry::getValue).limit(1).toList();
-        highlight(tasks.keySet().stream().filter(number -> first.contains(tasks.get(number))).limit(1).toList(),
+        blameStalled(first);
+    }
+
+    /** Blames the tasks with these names for a lack of progress. */
+    void blameStalled(List<String> names) {
+        highlight(tasks.keySet().stream().filter(number -> names.contains(tasks.get(number))).limit(1).toList(),
                 "stall");
-        world.suspect(first);
+        world.suspect(names);
     }
 
     private void highlight(List<Integer> operations, String kind) {

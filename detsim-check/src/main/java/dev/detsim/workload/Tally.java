@@ -87,4 +87,12 @@ final class Tally {
                         + " is still silent. TCP never reports that to a socket that only reads; use a read timeout, a heartbeat or keep-alive")
                 + (lastException == null ? "" : "\n  last exception: " + lastException), lastException);
     }
+
+    /** Returns the failure of a run in which the system has recovered, except for some {@code operations}. */
+    static AssertionError keptFailing(List<String> operations, Duration recovery, Exception last) {
+        return new AssertionError("too few operations succeeded: some kept failing after the faults, so they were not checked: "
+                + operations + "\n  expected each client to succeed with each kind of operation and each key within "
+                + recovery.toMillis() + " ms. Fix the system or the workload's client. If the system needs longer, raise Workload.recovery"
+                + "\n  last exception: " + last, last);
+    }
 }

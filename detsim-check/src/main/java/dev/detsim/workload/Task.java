@@ -1,6 +1,8 @@
 package dev.detsim.workload;
 
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * What a client does in one turn: usually one operation of the history. Shrinking keeps or removes it as a whole.
@@ -8,10 +10,12 @@ import java.util.Optional;
  * @param text its description
  * @param kind the group of tasks of which one must succeed after the faults
  * @param readBack reads what it writes; empty if it writes nothing
+ * @param target the keys that it writes; empty if it writes nothing, or if the system has no keys
  */
-record Task<C, I, O>(String text, String kind, Body<C, I, O> body, Optional<Task<C, I, O>> readBack) {
+record Task<C, I, O>(String text, String kind, Body<C, I, O> body, Optional<Task<C, I, O>> readBack,
+        Optional<Target<C, I, O>> target) {
     Task(String text, String kind, Body<C, I, O> body) {
-        this(text, kind, body, Optional.empty());
+        this(text, kind, body, Optional.empty(), Optional.empty());
     }
 
     /** Creates a task whose kind is the first word of its text. */
@@ -21,7 +25,20 @@ record Task<C, I, O>(String text, String kind, Body<C, I, O> body, Optional<Task
 
     /** Returns a copy after whose success a {@link Reader} performs {@code read}. */
     Task<C, I, O> readBackWith(Task<C, I, O> read) {
-        return new Task<>(text, kind, body, Optional.of(read));
+        return new Task<>(text, kind, body, Optional.of(read), target);
+    }
+
+    /** Returns a copy that has a {@link Target}. */
+    Task<C, I, O> writing(List<String> keys, Function<Turn, Task<C, I, O>> retry) {
+        return new Task<>(text, kind, body, readBack, Optional.of(new Target<>(keys, retry)));
+    }
+
+    /**
+     * The part of the data that a task writes.
+     *
+     * @param retry creates the same write for a later turn, with new values
+     */
+    record Target<C, I, O>(List<String> keys, Function<Turn, Task<C, I, O>> retry) {
     }
 
     /** The code of a task. */

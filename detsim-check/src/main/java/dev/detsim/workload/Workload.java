@@ -27,6 +27,7 @@ import java.util.function.Predicate;
  * <li>The clients continue until the system has {@linkplain #recovery recovered}.
  * <li>Each client does the workload's final reads. While something seems lost, they are repeated until the time for recovery is over.
  * <li>The workload checks the history.
+ * <li>The clients repeat what has not been seen to work, such as a write to one key, until it succeeds or the time for recovery is over.
  * </ol>
  *
  * <p>An operation that throws an exception, {@linkplain #timeout times out} or is cut short by a kill has an unknown outcome: it may take
@@ -70,9 +71,9 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
         return false;
     }
 
-    /** Returns whether a successful operation has read the data that an earlier one has written, and lacks that write. */
-    boolean lacks(Operation<I, O> read, Operation<I, O> write) {
-        return false;
+    /** Returns a test for the earlier writes whose data an operation has read successfully, and which its result lacks. */
+    Predicate<Operation<I, O>> missingFrom(Operation<I, O> read) {
+        return write -> false;
     }
 
     /**
@@ -94,8 +95,9 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
         return false;
     }
 
-    /** Counts the {@link Effects} of a valid history, if the check would also accept a system that does nothing. */
-    void countEffects(History<I, O> history, Sim sim) {
+    /** Follows a successful {@link #check} that would also accept a system that does nothing. Returns an anomaly for such a system. */
+    List<Anomaly> checkEffects(Evidence<C, I, O> evidence) throws Exception {
+        return List.of();
     }
 
     /** Throws if the options ask for more operations than a run can finish. */
@@ -207,6 +209,7 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
     /**
      * Sets how long the system has to recover after the faults; 60 s by default. Within that time, each client must perform one more operation
      * and its final reads. Each kind of operation must succeed again, and {@linkplain #minimumSuccesses enough} of them in total.
+     * A client whose latest operation of a kind, or latest write to a key, has failed then gets this time again to repeat it.
      * A queue or log that forbids duplicates is polled for all of this time, within the first quarter of the run's time limit.
      *
      * @param within the virtual time
@@ -257,7 +260,7 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
      *
      * @param sim the simulation
      * @return the history, for further checks
-     * @throws AssertionError if the history has an anomaly, or too few operations succeeded
+     * @throws AssertionError if the history has an anomaly, too few operations succeeded, or they had no effect
      * @throws Exception if the calling thread is interrupted
      */
     public final History<I, O> run(Sim sim) throws Exception {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -106,11 +107,15 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
                 options.servers.isEmpty() ? WorldAccess.of(sim).timeOutBrokenConnections() : List::of;
         finishTurns(turns);
         long deadline = nextDeadline.getAsLong();
+        var evidence = new Evidence<>(this, deadline);
         var anomalies = recoverAndCheck(deadline);
         if (!options.servers.isEmpty()) {
             boolean mayHelp = WorldAccess.of(sim).hasBrokenConnections();
             broken = WorldAccess.of(sim).timeOutBrokenConnections();
             anomalies = mayHelp ? afterTcpTimeouts(anomalies) : anomalies;
+        }
+        if (anomalies.isEmpty() && waiting.isEmpty()) {
+            anomalies = evidence.complete();
         }
         if (anomalies.isEmpty() && waiting.isEmpty() && !options.servers.isEmpty() && workload.probeServers(this)) {
             anomalies = finalCheck(newDeadline());
@@ -130,10 +135,6 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
                             ? "a server does not answer after the faults: " + servers.of(waiting) + "\n  " : "",
                     waiting, options.recovery, broken.get());
         }
-        access.read(() -> {
-            workload.countEffects(history, sim);
-            return history;
-        });
         if (scenario == null) { // Local clients have nothing to close, and their threads would add schedules.
             await(start(Client::close));
         }
@@ -146,16 +147,22 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         readers.close();
     }
 
-    /** The first and the last tenth of the time run at full speed. Either is enough for a system whose timeouts are generous. */
     private List<Anomaly> recoverAndCheck(long deadline) throws Exception {
-        var margin = options.recovery.dividedBy(MARGIN_DIVISOR);
-        WorldAccess.of(sim).throttleRecovery(sim.now().plus(margin), Duration.ofNanos(deadline).minus(margin));
-        try {
+        return throttled(deadline, () -> {
             if (!workload.isLocal() || !tally.isEnough()) {
                 tally.startRecovery();
                 await(start(client -> client.recover(deadline)));
             }
             return finalCheck(deadline);
+        });
+    }
+
+    /** The first and the last tenth of the time run at full speed. Either is enough for a system whose timeouts are generous. */
+    List<Anomaly> throttled(long deadline, Callable<List<Anomaly>> phase) throws Exception {
+        var margin = options.recovery.dividedBy(MARGIN_DIVISOR);
+        WorldAccess.of(sim).throttleRecovery(sim.now().plus(margin), Duration.ofNanos(deadline).minus(margin));
+        try {
+            return phase.call();
         } finally {
             WorldAccess.of(sim).throttleRecovery(Duration.ZERO, Duration.ZERO);
         }
@@ -222,7 +229,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
      * A replica may lag and a message may be redelivered late, so a loss counts only once the time for recovery is over. One round of reads can
      * miss a bad replica by chance, so several in a row must be complete.
      */
-    private List<Anomaly> finalCheck(long deadline) throws Exception {
+    List<Anomaly> finalCheck(long deadline) throws Exception {
         int confirmingRounds = Math.max(ROUNDS, CONFIRMING_READS / Math.max(1, clients.size()));
         int roundsLeft = ROUNDS;
         long spacing = 0;
@@ -344,6 +351,11 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         }
         waiting = parts.stream().filter(part -> !part.isInTime).map(part -> part.client.name).toList();
         return waiting;
+    }
+
+    /** Returns whether all clients have finished the latest phase in time. */
+    boolean isInTime() {
+        return waiting.isEmpty();
     }
 
     /** Returns the end of an optional wait that begins now. It takes at most a quarter of the time that the test has left. */

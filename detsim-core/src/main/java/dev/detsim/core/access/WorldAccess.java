@@ -30,6 +30,9 @@ public interface WorldAccess extends Integration {
      */
     <T> T call(Callable<T> call) throws Exception;
 
+    /** Runs a check in the calling thread. It sees the simulated clock, files and static fields, but takes no time and is never preempted. */
+    void check(Runnable check);
+
     /** Adds a value to the trace hash, so that a replay notices if the real software has behaved differently. */
     void addToHash(long value);
 

@@ -49,8 +49,6 @@ public final class CounterNames {
     public static final String CONTAINERS = "containers";
     /** The number of times that a real thread woke a simulated one. */
     public static final String OUTSIDE_WAKEUPS = "wake-ups from outside";
-    /** Prefix of the number of effects of a kind that each client of a workload saw in its second half. */
-    public static final String WORKLOAD_EFFECTS = "workload effects: ";
     /** Prefix of an operation of an {@code ObjectWorkload}; counts its calls that have returned. */
     public static final String WORKLOAD_RETURNS = "workload returns: ";
     /** Prefix of such an operation, a space and the class of an exception; counts the calls that have thrown it. */

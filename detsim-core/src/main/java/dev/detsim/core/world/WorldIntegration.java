@@ -135,8 +135,9 @@ final class WorldIntegration implements WorldAccess {
         nodes.checked(Collections.singletonList(node)).getFirst().usesRealFiles();
     }
 
-    /** Runs a checker. It reaches no scheduling point, so the watchdog treats it like a call. */
-    void check(Runnable check) {
+    /** A checker reaches no scheduling point, so the watchdog treats it like a call. */
+    @Override
+    public void check(Runnable check) {
         SimThread thread = threads.running();
         calls.incrementAndGet();
         try {

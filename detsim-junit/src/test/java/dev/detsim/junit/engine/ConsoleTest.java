@@ -96,15 +96,6 @@ class ConsoleTest {
                 .contains("\ndetsim: warning: Detsim.buggify() never returned true at Cache.java:7\n");
     }
 
-    @Test
-    void aWorkloadWithoutEffectsInAnySeedGetsAWarning() {
-        bench.runner = (options, _) -> result(options.seed(), Map.of("workload effects: changed balances", 0L,
-                "workload effects: delivered messages", options.seed()));
-        run();
-        assertThat(bench.err()).contains("\ndetsim: warning: the system may be doing nothing: "
-                + "in the second half of each workload, a client saw no changed balances\n");
-    }
-
     private EngineExecutionResults run() {
         return bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim"));
     }

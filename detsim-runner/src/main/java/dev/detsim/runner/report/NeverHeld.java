@@ -37,10 +37,11 @@ public final class NeverHeld {
                                         Figures.count(tally.seeds(), "seed"), LEAST));
     }
 
-    /** Returns whether a sweep would fail for a condition or for faults without effect, if only it had enough of its planned seeds. */
+    /** Returns whether a sweep would fail for a condition, for faults without effect or for an operation that only throws, if only it had enough of its planned seeds. */
     public static boolean needsMoreSeeds(Tally tally, Class<?> test, int planned) {
         return isShort(tally, planned)
-                && (asked(tally).stream().anyMatch(isIn(test)) || IneffectiveFaults.hasSuspect(tally));
+                && (asked(tally).stream().anyMatch(isIn(test)) || IneffectiveFaults.hasSuspect(tally)
+                        || ThrowingOperations.hasSuspect(tally));
     }
 
     /** Returns whether a sweep has too few seeds to judge a condition, although enough were planned. */

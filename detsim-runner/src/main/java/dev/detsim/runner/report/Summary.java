@@ -91,7 +91,8 @@ public final class Summary {
     /** A sweep whose seeds all pass may fail for what they have not shown, and does not say "0 failed" before that. */
     private static String failed(Subject test, SweepResult result, boolean isLast) {
         var ineffective = IneffectiveFaults.kinds(result.tally());
-        var neverHeld = NeverHeld.own(result.tally(), test.type());
+        var neverHeld = Stream.concat(NeverHeld.own(result.tally(), test.type()).stream(),
+                ThrowingOperations.failing(result.tally()).stream().map(name -> name + " returns")).toList();
         if (isLast && result.passed() && !result.cancelled() && !result.testedNothing()
                 && !(ineffective.isEmpty() && neverHeld.isEmpty())) {
             return ineffective.isEmpty() ? "FAILED: never true: " + String.join(", ", neverHeld)

@@ -26,7 +26,7 @@ final class SweepWarnings {
         var impossible = suffixes(tally, CounterNames.IMPOSSIBLE_FAULTS, _ -> true).stream()
                 .map("these faults can never be injected into "::concat);
         var others = Stream.of(IneffectiveFaults.forgiven(tally), neverFired(tally),
-                NeverHeld.line(tally), noEffects(tally), onlyExceptions(tally),
+                NeverHeld.line(tally), ThrowingOperations.warning(tally),
                 escapes(tally), outsideWakeups(tally)).flatMap(Optional::stream);
         var overflows = suffixes(tally, CounterNames.STACK_OVERFLOW, _ -> true).stream()
                 .map(OverflowNotice::fact);
@@ -48,19 +48,6 @@ final class SweepWarnings {
     private static Optional<String> neverFired(Tally tally) {
         return listed("Detsim.buggify() never returned true at ", ", ",
                 suffixes(tally, CounterNames.BUGGIFY, spread -> spread.total() == 0));
-    }
-
-    private static Optional<String> noEffects(Tally tally) {
-        return listed("the system may be doing nothing: in the second half of each workload, a client saw no ", " or ",
-                suffixes(tally, CounterNames.WORKLOAD_EFFECTS, spread -> spread.total() == 0));
-    }
-
-    private static Optional<String> onlyExceptions(Tally tally) {
-        var returning = suffixes(tally, CounterNames.WORKLOAD_RETURNS, _ -> true);
-        return listed("the workload may be testing nothing: every call of these operations threw an exception: ", ", ",
-                suffixes(tally, CounterNames.WORKLOAD_THROWS, _ -> true).stream()
-                        .filter(name -> !returning.contains(name.replaceFirst(" \\S*$", "")))
-                        .map(name -> name.replaceFirst(" (\\S*)$", " ($1)")).toList());
     }
 
     private static Optional<String> escapes(Tally tally) {

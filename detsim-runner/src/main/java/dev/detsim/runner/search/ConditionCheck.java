@@ -8,6 +8,7 @@ import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.plan.PropertyRules;
 import dev.detsim.runner.report.IneffectiveFaults;
 import dev.detsim.runner.report.NeverHeld;
+import dev.detsim.runner.report.ThrowingOperations;
 import dev.detsim.runner.sweep.TimeShare;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Duration;
@@ -15,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Optional;
 import org.opentest4j.AssertionFailedError;
 
-/** Checks what all runs together must show: a property's limits, that faults had an effect, and each {@code Detsim.sometimes} of the test. */
+/** Checks what all runs together must show: a property's limits, that faults had an effect, that operations returned, and each {@code Detsim.sometimes} of the test. */
 public final class ConditionCheck implements Search {
     private final SeedSearch seeds;
     private final Optional<PropertyJudge> property;
@@ -69,7 +70,7 @@ public final class ConditionCheck implements Search {
         if (sweep.result().testedNothing()) {
             return runs.coverage();
         }
-        var neverTrue = NeverHeld.message(tally, type);
+        var neverTrue = NeverHeld.message(tally, type).or(() -> ThrowingOperations.message(tally));
         IneffectiveFaults.message(tally).or(() -> neverTrue.filter(_ -> !lacksSearch(runs.record())))
                 .map(AssertionFailedError::new)
                 .ifPresent(runs.record()::fail);

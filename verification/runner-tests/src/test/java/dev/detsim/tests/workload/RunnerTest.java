@@ -75,7 +75,7 @@ class RunnerTest {
         if (element % 3 != 0) {
             stored.add(element);
         }
-        if (element % 3 == 0 || element % 2 == 0) {
+        if (element % 3 == 0 || element % 4 == 0) {
             throw new IOException("no answer");
         }
     }

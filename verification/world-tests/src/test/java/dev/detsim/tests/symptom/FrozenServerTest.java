@@ -185,7 +185,7 @@ class FrozenServerTest {
             ids           | 0 | fails:
             lock          | 8 | fails: a server does not answer after the faults: [n3]
             AT_LEAST_ONCE | 8 | fails:
-            AT_MOST_ONCE  | 8 | passes: [server [n3] has not caught up after the faults
+            AT_MOST_ONCE  | 8 | fails: nothing checked: after the faults, no message from [client1, client2] reached [client3]
             queue         | 8 | passes: [server [n3] has not caught up after the faults
             """)
     void eachWorkloadNoticesAServerThatNeverCatchesUp(String name, int seconds, String expected) {

@@ -17,7 +17,6 @@ import dev.detsim.workload.QueueWorkload;
 import dev.detsim.workload.Workload;
 import java.util.ConcurrentModificationException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -32,7 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CatalogueTest {
     private static final int PASSING_SEEDS = Integer.getInteger("catalogue.seeds", 1);
     private static final int MOST_SEEDS_TO_FAIL = 20;
-    /** {@code F} violates the guarantee and must fail, {@code .} is legal and must pass, and {@code w} must pass with a warning. */
+    /** {@code F} violates the guarantee or does nothing, and must fail. {@code .} is legal, and must pass. */
     private static final String VERDICTS =
             """
                     behavior          set counter kv bank ids lock q<=1 q>=1 q=1 log<=1 log>=1 log=1 RU RC SI SER strongSI strict
@@ -50,11 +49,11 @@ class CatalogueTest {
                     TEARS_AND_THROWS  .   .       .  F    .   .    .    .    .   .      .      .     .  F  F  F   F        F
                     ROLLS_BACK        F   F       F  F    .   .    .    .    .   .      F      F     .  F  F  F   F        F
                     DENIES_WRITES     F   F       F  .    .   .    F    F    F   F      F      F     .  F  F  F   F        F
-                    GOES_STALE        F   F       F  w    F   F    w    F    F   w      F      F     F  F  F  F   F        F
+                    GOES_STALE        F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
                     STAYS_READ_ONLY   F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
                     HANGS             F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
-                    DOES_NOTHING      F   F       F  w    F   F    w    F    F   w      F      F     F  F  F  F   F        F
-                    ONE_CLIENT_EMPTY  F   F       F  w    F   F    .    .    .   w      F      F     F  F  F  F   F        F
+                    DOES_NOTHING      F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
+                    ONE_CLIENT_EMPTY  F   F       F  F    F   F    .    .    .   F      F      F     F  F  F  F   F        F
                     ONE_REPLICA_EMPTY F   F       F  .    F   F    .    .    .   .      .      .     F  F  F  F   F        F
                     FAILS_ASSERTION   F   F       F  F    F   F    F    F    F   F      F      F     F  F  F  F   F        F
                     """;
@@ -112,15 +111,11 @@ class CatalogueTest {
     }
 
     static Stream<Cell> legal() {
-        return Stream.concat(cells("."), cells("w"));
+        return cells(".");
     }
 
     static Stream<Cell> broken() {
         return cells("F");
-    }
-
-    static Stream<Cell> useless() {
-        return cells("w");
     }
 
     @ParameterizedTest
@@ -160,18 +155,5 @@ class CatalogueTest {
 
         assertThat(failure).get().extracting(Throwable::getMessage).asString().startsWith(anomaly + ": ")
                 .contains("client").satisfies(text -> assertThat(text.lines()).hasSizeBetween(2, 8));
-    }
-
-    @ParameterizedTest
-    @MethodSource("useless")
-    void aSystemWithoutEffectsGetsAWarning(Cell cell) {
-        assertThat(effects(cell)).contains(0L);
-        assertThat(effects(new Cell(Behavior.CORRECT, cell.system, "."))).doesNotContain(0L);
-    }
-
-    private static List<Long> effects(Cell cell) {
-        return cell.run(0).counters().entrySet().stream()
-                .filter(counter -> counter.getKey().startsWith("workload effects: "))
-                .map(Map.Entry::getValue).toList();
     }
 }
