@@ -24,7 +24,7 @@ public final class Network {
     private final Map<InetAddress, HostStack> hosts = new LinkedHashMap<>();
     // Looked up by both numbers, never iterated.
     private final Map<Long, Line> lines = new HashMap<>();
-    private final boolean shortOfMemory;
+    private @Nullable Boolean shortOfMemory;
     private long connections;
 
     /**
@@ -37,11 +37,13 @@ public final class Network {
         this.streams = streams;
         this.tap = tap;
         rules = new LinkRules(tap::effective);
-        shortOfMemory = streams.apply("memory of sockets").below(SHORT_ONE_IN) == 0;
     }
 
     /** Whether a writer has to wait much earlier than usual for a reader: drawn, so that some seeds find who relies on buffers. */
     public boolean isShortOfMemory() {
+        if (shortOfMemory == null) { // Choosing it counts as an input of the program, so only a socket may ask.
+            shortOfMemory = streams.apply("memory of sockets").below(SHORT_ONE_IN) == 0;
+        }
         return shortOfMemory;
     }
 

@@ -63,6 +63,17 @@ class PeekTest {
     }
 
     @Test
+    void anInvariantThatHoldsForTheServerPassesAcrossARestart() {
+        passing(sim -> {
+            Node server = serve(sim, () -> Leader.term += 7);
+            sim.always("the term stays below 10", () -> server.peek(() -> Leader.term).orElse(0) < 10);
+            Thread.sleep(10);
+            server.restart();
+            Thread.sleep(10);
+        });
+    }
+
+    @Test
     void itAgreesWithACallAndIsEmptyWhileTheNodeIsDown() {
         passing(sim -> {
             Node server = sim.node("server").property("limit", "9").clock(Duration.ofDays(1), 0).main(() -> {
