@@ -60,6 +60,7 @@
             <goals><goal>add-source</goal></goals>
             <configuration>
               <sources>
+                <source>../../detsim-agent/src/entry/java/dev/detsim/agent/option</source>
                 <source>../../detsim-core/src/main/java/dev/detsim/core/secret</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/command</source>
                 <source>../../detsim-runner/src/main/java/dev/detsim/runner/names</source>

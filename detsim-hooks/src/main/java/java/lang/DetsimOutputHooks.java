@@ -1,12 +1,37 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import java.io.PrintStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import jdk.internal.reflect.CallerSensitive;
 import jdk.internal.reflect.Reflection;
 
-/** The hooks of {@code System.out} and {@code System.err}, and those of Logback. */
+/** The hooks of {@code System.out} and {@code System.err}, those of Logback, and those that find the secrets which outputs must mask. */
 public final class DetsimOutputHooks {
     private DetsimOutputHooks() {
+    }
+
+    /** Head of {@code FileInputStream.open}. A simulated disk reports its settings files itself. */
+    public static void openingFile(Object stream, String name) {
+        if (!DetsimFileHooks.hasDisk() && DetsimSettingsFiles.isSettingsFile(name)) {
+            DetsimSettingsFiles.add(name);
+        }
+    }
+
+    /** Head of {@code UnixNativeDispatcher.open}. */
+    public static void openingPath(Object path, int flags, int mode) {
+        if (!DetsimFileHooks.hasDisk()) {
+            openingFile(path, path.toString());
+        }
+    }
+
+    /** Head of {@code ZipFile.getInputStream}. It calls no method that the program could have overridden. */
+    public static void openingEntry(ZipFile archive, @Nullable ZipEntry entry) {
+        if (entry != null && entry.getClass().getClassLoader() == null && archive.getClass().getClassLoader() == null
+                && DetsimSettingsFiles.isSettingsFile(entry.getName())) {
+            DetsimSettingsFiles.add(archive.getName().concat(DetsimSettingsFiles.IN_ARCHIVE).concat(entry.getName()));
+        }
     }
 
     /** After each read of {@code System.out}. */

@@ -105,6 +105,7 @@ public @interface Simulation {
      * <li>{@code error-replies} also answers each HTTP call with 429, 503 and 504, and aborts each transaction.
      * <li>{@code disk-states} tries every state that a power failure can leave, instead of a sample.
      * <li>{@code call-sites} searches a long test with crashes, stalls and errors at each distinct call stack, the most promising first.
+     * <li>{@code error-handling} lets the calls of the main code fail one at a time, and checks how the code handles each error.
      * <li>{@code limit:50000} sets the maximum number of faults to try. The default is 10,000.
      * <li>{@code schedules} tries every schedule with few preemptions, for ten seconds after the seeds. {@code schedules:1m} sets the time.
      * </ul>

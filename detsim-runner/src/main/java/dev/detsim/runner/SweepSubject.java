@@ -2,6 +2,7 @@ package dev.detsim.runner;
 
 import dev.detsim.SimBody;
 import dev.detsim.agent.ClassFileReader;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.jvm.Codec;
 import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.sweep.Subject;
@@ -65,6 +66,11 @@ record SweepSubject(Caller caller, Optional<String> label, SeedSweep.Body code, 
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    @Override
+    public boolean capturesSecret() {
+        return replayed().values().stream().flatMap(List::stream).anyMatch(Secrets::containsKnownValue);
     }
 
     @Override

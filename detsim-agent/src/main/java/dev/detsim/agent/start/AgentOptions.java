@@ -1,6 +1,7 @@
 package dev.detsim.agent.start;
 
 import dev.detsim.agent.AgentException;
+import dev.detsim.agent.option.OptionLookup;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
@@ -21,7 +22,7 @@ record AgentOptions(@Nullable Path cache, boolean debug, Optional<Boolean> stati
     /** A value, and what it was given by: an empty one in the environment counts as none. */
     private record Given(String by, String value) {
         static Given of(Map<String, String> environment, String variable, String otherwise) {
-            String value = environment.getOrDefault(variable, "").trim();
+            String value = OptionLookup.text(environment, variable);
             return new Given(variable, value.isEmpty() ? otherwise : value);
         }
 
@@ -44,7 +45,7 @@ record AgentOptions(@Nullable Path cache, boolean debug, Optional<Boolean> stati
     }
 
     static AgentOptions parse(@Nullable String arguments, Map<String, String> environment) {
-        String cache = environment.get(CACHE);
+        String cache = OptionLookup.find(environment, CACHE);
         boolean debug = Given.of(environment, DEBUG, "false").isOn("[true] or [false]");
         Given statics = Given.of(environment, STATICS, "auto");
         Given points = Given.of(environment, POINTS, "on");

@@ -1,12 +1,13 @@
 package dev.detsim.agent.start;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.agent.statics.ShareList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,12 +19,8 @@ final class Loggers {
     private static final List<String> PACKAGES = List.of("org.slf4j.", "ch.qos.logback.");
     private static final String OWN = PACKAGES.stream().map(name -> ",-" + name).collect(Collectors.joining());
     private static final String FACTORY = "org/slf4j/LoggerFactory";
-    /** The knobs that let ordinary tests run in worlds. */
-    private static final List<String> KNOBS = List.of("detsim.all", "detsim.hunt");
     private static final Set<String> OFF = Set.of("false", "no", "off", "none", "0");
-    private static final boolean ASKED_BY_ENVIRONMENT =
-            Stream.of("DETSIM_ALL", "DETSIM_HUNT").map(System::getenv).anyMatch(Loggers::isOn)
-                    || searchesErrorHandling(System.getenv("DETSIM_ENUMERATE"));
+    private static final boolean ASKED_BY_ENVIRONMENT = hasOrdinaryTests(key -> OptionLookup.find(System.getenv(), key));
 
     private Loggers() {
     }
@@ -38,14 +35,15 @@ final class Loggers {
      * class on: Surefire loads a test before there is an engine, and how a class is rewritten depends on those that it calls.
      */
     static @Nullable String share() {
-        String asked = System.getProperty(ShareList.PROPERTY);
+        String asked = OptionProperties.find(ShareList.PROPERTY);
         if (asked != null && isSharedBy(asked)) {
             return asked;
         }
         if (DetsimClasses.early.contains(FACTORY)) {
             return shareLoaded(asked);
         }
-        return hasOrdinaryTests() || !Provider.IS_SHARED ? Objects.toString(asked, "") + OWN : asked;
+        return ASKED_BY_ENVIRONMENT || hasOrdinaryTests(OptionProperties::find) || !Provider.IS_SHARED
+                ? Objects.toString(asked, "") + OWN : asked;
     }
 
     private static boolean isSharedBy(String names) {
@@ -86,16 +84,13 @@ final class Loggers {
         }
     }
 
-    private static boolean hasOrdinaryTests() {
-        return ASKED_BY_ENVIRONMENT || KNOBS.stream().map(System::getProperty).anyMatch(Loggers::isOn)
-                || searchesErrorHandling(System.getProperty("detsim.enumerate"));
-    }
-
-    private static boolean searchesErrorHandling(@Nullable String searches) {
-        return searches != null && searches.contains("error-handling");
+    /** Returns whether an option lets plain tests run in worlds. */
+    private static boolean hasOrdinaryTests(Function<String, @Nullable String> options) {
+        return isOn(options.apply("detsim.all")) || isOn(options.apply("detsim.hunt"))
+                || Objects.toString(options.apply("detsim.enumerate"), "").contains("error-handling");
     }
 
     private static boolean isOn(@Nullable String value) {
-        return value != null && !value.isBlank() && !OFF.contains(value.strip().toLowerCase(Locale.ROOT));
+        return value != null && !OFF.contains(value.toLowerCase(Locale.ROOT));
     }
 }

@@ -38,6 +38,6 @@ final class Natives {
 
     /** Whether a class, by its internal name, may load its library. */
     static Predicate<String> admitted() {
-        return new Shared(PROPERTY, () -> System.getProperty(PROPERTY), KNOWN, Shared::missing);
+        return new Shared(PROPERTY, () -> OptionProperties.find(PROPERTY), KNOWN, Shared::missing);
     }
 }

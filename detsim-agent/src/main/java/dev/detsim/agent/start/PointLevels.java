@@ -12,7 +12,7 @@ final class PointLevels {
     private final Predicate<String> kept;
     private final ShareList keptWithPoints = ShareList.withPoints();
     private final Shared memory = new Shared(ShareList.MEMORY,
-            () -> System.getProperty(ShareList.MEMORY), List.of(), this::obstacle);
+            () -> OptionProperties.find(ShareList.MEMORY), List.of(), this::obstacle);
 
     /** The levels where classes with these internal names keep their static fields for the whole JVM. */
     PointLevels(Predicate<String> kept) {

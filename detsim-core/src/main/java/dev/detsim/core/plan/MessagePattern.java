@@ -1,5 +1,6 @@
 package dev.detsim.core.plan;
 
+import dev.detsim.core.secret.Secrets;
 import java.util.regex.Pattern;
 
 /** Compares the messages of failures by their words, and ignores the values that differ between two runs of the same bug. */
@@ -36,10 +37,10 @@ final class MessagePattern {
         return line.length() <= STATED ? line : line.substring(0, Math.max(0, line.lastIndexOf(' ', STATED)));
     }
 
-    /** Returns whether a message begins with the stated text, apart from the values in both. */
+    /** Returns whether a message begins with the stated text, apart from the values in both. A mask in the stated text stands for any text. */
     static boolean matches(String stated, String message) {
         String words = withoutValues(stated);
-        return withoutValues(beginning(message)).equals(words) || withoutValues(message).startsWith(words);
+        return withoutValues(beginning(message)).equals(words) || Secrets.matchesBeginning(words, withoutValues(message));
     }
 
     private static String printable(String text) {

@@ -4,6 +4,7 @@ import dev.detsim.Delays;
 import dev.detsim.DiskSpeed;
 import dev.detsim.FaultKind;
 import dev.detsim.RunResult;
+import dev.detsim.core.secret.Secrets;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -110,9 +111,9 @@ public final class PlanText {
         return text.toString();
     }
 
-    /** Nothing if there is no list: most tests have none. */
+    /** Returns nothing if there is no list, as for most tests. The program composes the names, so they may contain secrets. */
     private static String operations(RunPlan plan) {
-        return plan.operations().map(names -> names.stream().map(name -> "\n" + OPERATION + name)
+        return plan.operations().map(names -> names.stream().map(name -> "\n" + OPERATION + Secrets.mask(name))
                 .collect(Collectors.joining("", "\noperations listed", ""))).orElse("");
     }
 

@@ -2,6 +2,7 @@ package dev.detsim.core.plan;
 
 import dev.detsim.DiskSpeed;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.time.StartDate;
 import java.time.Duration;
 import java.time.Instant;
@@ -108,6 +109,14 @@ public record RunPlan(long seed, String test, Duration timeLimit, Optional<List<
     public RunPlan doing(List<String> names) {
         return new RunPlan(seed, test, timeLimit, faults, threads, disks, date, processors, Optional.of(names),
                 settings, failure);
+    }
+
+    /** Returns the listed name that selects an operation, if any. A saved name has masks in place of its secrets. */
+    public Optional<String> operationFor(String name) {
+        List<String> listed = operations.orElse(List.of());
+        return listed.contains(name) ? Optional.of(name)
+                : listed.stream().filter(saved -> saved.contains(Secrets.MASK) && Secrets.matches(saved, name))
+                        .findFirst();
     }
 
     /** The same in a world that begins at this date, between 1970 and 2200. */

@@ -2,6 +2,7 @@ package dev.detsim.core.process;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.core.command.Answers;
 import dev.detsim.core.secret.Secrets;
 import java.util.ArrayList;
@@ -33,7 +34,7 @@ public final class Settings {
     /** Properties that depend on the launcher, or on the tool that started the JVM. */
     private static final List<String> LEFT_OUT = List.of("surefire.", "sun.java.launcher", "jdk.launcher.",
             "user.script", "user.variant", "user.language.", "user.country.", "user.script.", "user.variant.",
-            "user.extensions", "localRepository", "basedir", "detsim.", "dev.detsim.summary", "dev.detsim.hunt.",
+            "user.extensions", "localRepository", "basedir", "dev.detsim.summary", "dev.detsim.hunt.",
             "org.gradle.", "idea.", "maven.repo.local",
             "maven.surefire.", "failsafe.", "dev.detsim.launch.", "it.failIfNoSpecifiedTests",
             "maven.test.failure.ignore", "dev.detsim.seesRaces", "dev.detsim.build", "dev.detsim.gradle.",
@@ -175,7 +176,7 @@ public final class Settings {
                 return true;
             }
         }
-        return SELECTORS.contains(key);
+        return SELECTORS.contains(key) || OptionLookup.hasPrefix(key);
     }
 
     /** The properties of the JVM. */

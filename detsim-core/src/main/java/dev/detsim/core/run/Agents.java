@@ -1,5 +1,6 @@
 package dev.detsim.core.run;
 
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.vm.Debugger;
 import java.io.File;
 import java.net.URISyntaxException;
@@ -42,6 +43,7 @@ final class Agents {
             EarlyClasses.note();
         }
         requireAccess(Agents.class.getClassLoader());
+        Secrets.learnOpenedFilesWith(new OpenedSettings());
     }
 
     static Optional<String> modulePathError(Class<?> type) {

@@ -1,5 +1,6 @@
 package dev.detsim.core.run;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.PlanSettings.Option;
 import java.util.LinkedHashMap;
@@ -63,7 +64,7 @@ public final class JvmOptions {
         missingProperties(plan, System.getProperties()).forEach((name, value) -> {
             throw new IllegalArgumentException(
                     "the plan was written with %s [%s], but this JVM has [%s]: start the JVM with -D%1$s=%2$s"
-                            .formatted(name, value, System.getProperty(name, "")));
+                            .formatted(name, value, OptionLookup.text(System.getProperties(), name)));
         });
         plan.get(Option.RACES).ifPresent(value -> {
             throw new IllegalArgumentException(
@@ -78,7 +79,7 @@ public final class JvmOptions {
 
     /** Returns the value of an option in these system properties, without white space; empty if it is not set. */
     static String valueOf(Option option, Properties system) {
-        return system.getProperty(property(option), "").replaceAll("\\s", "");
+        return OptionLookup.text(system, property(option)).replaceAll("\\s", "");
     }
 
     private static String property(Option option) {

@@ -1,5 +1,6 @@
 package dev.detsim.core.run;
 
+import dev.detsim.agent.option.OptionLookup;
 import java.util.Arrays;
 import java.util.List;
 
@@ -19,7 +20,7 @@ public final class OwnLoggers {
      * take them for shared, they stay so, and the property says it to the JVMs that run a seed again.
      */
     public static void begin() {
-        String asked = System.getProperty(PROPERTY, "");
+        String asked = OptionLookup.text(System.getProperties(), PROPERTY);
         if (PACKAGES.stream().noneMatch(asked::contains)) {
             List<String> settled = Agents.isPresent() ? Rewritten.shared() : List.of();
             System.setProperty(PROPERTY, asked + (settled.isEmpty() ? ",-" + String.join(",-", PACKAGES)

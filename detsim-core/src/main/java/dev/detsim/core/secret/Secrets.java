@@ -9,10 +9,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32;
 
 /**
- * Decides what is a secret, and masks it. A secret is recognized by the name before it, by its shape, or as the value of a system property or
- * an environment variable with a secret's name.
+ * Decides what is a secret, and masks it. A secret is recognized by the name before it, by its shape, or as the value of a system property,
+ * an environment variable or an entry of a settings file with a secret's name. Commands and paths stay whole ({@link OwnTexts}).
  *
  * <p>Only outputs are masked. Trace hashes, oracles and the identity of failures use the original text. Masking a text twice changes nothing
  * more. On a thread of a world, call these methods in real mode.
@@ -26,11 +27,19 @@ public final class Secrets {
     private static final Pattern LOGIN_OR_KEY = Pattern.compile(
             "://[^/\\s]*@|(?<![\\w.-])[\\w.-]++:(?!//)[^\\s@]+@(?!sha256:)|-----BEGIN |(?i:\\b(bearer|basic) \\S{8})|\\p{XDigit}{32}");
 
+    /** Files with texts for people. Their keys often name a secret, as in {@code login.password=Password}. */
+    private static final Pattern MESSAGES =
+            Pattern.compile("(?i)(message|strings|bundle|label|i18n|l10n|error|texts)[^/\\\\]*$");
+
     private static final AtomicReference<KnownValues> KNOWN = new AtomicReference<>(new KnownValues(List.of()));
     /** Maximum number of settings that are remembered as examined. */
     private static final int MOST_EXAMINED = 10_000;
     /** The names and values that {@link #learnAll} has examined. It is never iterated. */
     private static final Set<Map.Entry<String, String>> EXAMINED = ConcurrentHashMap.newKeySet();
+
+    private static final OwnTexts OWN = new OwnTexts();
+    /** Learns the settings files that the JVM has opened since its last call. */
+    private static volatile Runnable openedFiles = () -> {};
 
     static {
         learnAll(System.getenv());
@@ -44,7 +53,40 @@ public final class Secrets {
     public static String mask(String text) {
         var hidden = SecretSyntax.find(text, false);
         known().find(text, false, hidden);
+        OWN.reveal(text, hidden);
         return hidden.isEmpty() ? text : replace(text, hidden, 0, text.length());
+    }
+
+    /**
+     * Declares that detsim has composed a line from names, paths and options, and returns it. From now on, {@link #mask} leaves the line whole,
+     * also inside a longer text. The line must not contain any of the program's values.
+     */
+    public static String composed(String line) {
+        String masked = mask(line);
+        if (!masked.equals(line) && !masked.equals(MASK)) {
+            OWN.add(line);
+        }
+        return line;
+    }
+
+    /** Returns whether a text could have been masked to {@code masked}, whatever the secrets were. */
+    public static boolean matches(String masked, String text) {
+        return matches(masked, text, false);
+    }
+
+    /** Returns the same for a beginning of the text. */
+    public static boolean matchesBeginning(String masked, String text) {
+        return matches(masked, text, true);
+    }
+
+    private static boolean matches(String masked, String text, boolean mayContinue) {
+        String[] parts = masked.split("\\*{3}", -1);
+        int at = text.startsWith(parts[0]) ? parts[0].length() : -1;
+        for (int i = 1; i < parts.length && at >= 0; i++) {
+            int found = i == parts.length - 1 && !mayContinue ? text.lastIndexOf(parts[i]) : text.indexOf(parts[i], at);
+            at = found < at ? -1 : found + parts[i].length();
+        }
+        return mayContinue ? at >= 0 : at == text.length();
     }
 
     /**
@@ -145,6 +187,32 @@ public final class Secrets {
         }
     }
 
+    /**
+     * Does the same for each entry of a properties, dotenv, INI, TOML or YAML file. It is cheap for content that it has seen before.
+     *
+     * @param isInJar whether the file may belong to a library, which describes its settings under their names
+     */
+    public static void learnFile(String name, byte[] content, boolean isInJar) {
+        var checksum = new CRC32();
+        checksum.update(content);
+        var version = Map.entry(name, content.length + " bytes, checksum " + checksum.getValue());
+        if (!EXAMINED.contains(version)) {
+            boolean hasMessages = MESSAGES.matcher(name).find();
+            for (var entry : SettingsText.entries(content)) {
+                boolean isPhrase = entry.getValue().strip().contains(" ");
+                if (hasMessages ? !isPhrase && entry.getValue().matches(".*\\d.*") : !(isInJar && isPhrase)) {
+                    learn(entry.getKey(), entry.getValue());
+                }
+            }
+            EXAMINED.add(version);
+        }
+    }
+
+    /** Sets the action that calls {@link #learnFile} for the files that the JVM has opened. It runs whenever the known values are needed. */
+    public static void learnOpenedFilesWith(Runnable action) {
+        openedFiles = action;
+    }
+
     /** Returns whether a text contains the value of a secret setting, in any encoding that {@link #mask} recognizes. */
     public static boolean containsKnownValue(String text) {
         var hidden = new BitSet();
@@ -159,17 +227,19 @@ public final class Secrets {
 
     /** Adds the {@link #knownValues} of another JVM. */
     public static void learnValues(List<String> values) {
-        values.stream().filter(value -> !knownValues().contains(value) && ValueShape.isDistinctive(value))
+        values.stream().filter(value -> !Objects.requireNonNull(KNOWN.get()).values().contains(value) && ValueShape.isDistinctive(value))
                 .forEach(value -> KNOWN.updateAndGet(old -> old.with(value)));
     }
 
     /** Forgets all values, before a JVM serves another build. */
     public static void forget() {
         EXAMINED.clear();
+        OWN.clear();
         KNOWN.set(new KnownValues(List.of()));
     }
 
     private static KnownValues known() {
+        openedFiles.run();
         return Objects.requireNonNull(KNOWN.get());
     }
 }

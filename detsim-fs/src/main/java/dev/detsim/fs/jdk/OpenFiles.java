@@ -3,6 +3,7 @@ package dev.detsim.fs.jdk;
 import dev.detsim.DiskError;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.WaitQueue;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.jdk.DiskEffects.Unlock;
 import dev.detsim.fs.model.Descriptors;
@@ -74,7 +75,23 @@ final class OpenFiles {
         if (rereads.isFirst(file, disks.process())) {
             effects.reread();
         }
+        if (file.readable() && file.inode() instanceof RegularFile regular && DetsimSettingsFiles.isSettingsFile(path)) {
+            learnSecrets(path, regular);
+        }
         return add(file);
+    }
+
+    /** Lets outputs mask the secrets of a settings file. This read is no operation of the program, so it has no effect on the run. */
+    private static void learnSecrets(String path, RegularFile file) {
+        DetsimMode.enterReal();
+        try {
+            var content = ByteBuffer.allocate((int) Math.min(file.size(), DetsimSettingsFiles.MOST_BYTES));
+            if (file.read(0, content) > 0) {
+                Secrets.learnFile(path, content.array(), false);
+            }
+        } finally {
+            DetsimMode.exitReal();
+        }
     }
 
     private int add(OpenFile file) {

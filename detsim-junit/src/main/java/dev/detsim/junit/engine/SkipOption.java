@@ -22,9 +22,11 @@ public final class SkipOption {
 
     /** Returns the unchecked values of all options. */
     public static OptionValues options(ConfigurationParameters parameters) {
-        var given = Requirements.missing().isEmpty() ? DetsimEngine.parameters(parameters)
-                : parameters.get(KEY).map(value -> Map.of(KEY, value)).orElse(Map.of());
-        return new OptionValues(List.of(given, System.getenv()));
+        if (Requirements.missing().isEmpty()) {
+            return new OptionValues(List.of(DetsimEngine.parameters(parameters), System.getenv()));
+        }
+        return new OptionValues(List.of(parameters.get(KEY).map(value -> Map.of(KEY, value)).orElse(Map.of()),
+                OptionValues.texts(System.getProperties()), System.getenv()));
     }
 
     /** Prints the number of skipped simulations, unless it is zero. */

@@ -2,13 +2,14 @@ package dev.detsim.junit.entry;
 
 import dev.detsim.agent.AgentException;
 import dev.detsim.agent.JdkVersion;
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.runner.launch.GradleWorker;
 import java.lang.reflect.InvocationTargetException;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
@@ -97,24 +98,24 @@ public final class SuiteEntry implements PostDiscoveryFilter {
         if (!JdkVersion.supports(Runtime.version().feature()) && isSet(request, "plan")) {
             return false;
         }
-        return isSet(request, ORDINARY) || names(request, "enumerate")
-                .flatMap(name -> Stream.of(System.getProperty(name, ""), System.getenv().getOrDefault(name, ""),
-                        request.getConfigurationParameters().get(name).orElse("")))
-                .anyMatch(value -> value.contains("error-handling"));
+        return isSet(request, ORDINARY)
+                || values(request, "enumerate").anyMatch(value -> value.contains("error-handling"));
     }
 
-    /** Whether one of some knobs is set, in each spelling that is understood: the engine decides what it says. */
-    static boolean isSet(LauncherDiscoveryRequest request, String knobs) {
-        return names(request, knobs).findAny().isPresent();
+    /** Returns whether one of some options is set. Their names have no prefix, and are separated by {@code |}. The engine parses the values. */
+    static boolean isSet(LauncherDiscoveryRequest request, String options) {
+        return Stream.of(options.split("\\|", -1)).flatMap(option -> values(request, option)).findAny().isPresent();
     }
 
-    private static Stream<String> names(LauncherDiscoveryRequest request, String knobs) {
-        var name = Pattern.compile("(?i)[^a-z]*detsim[^a-z]*(" + knobs + ")").asMatchPredicate();
-        var parameters =
-                Requirements.missing().isEmpty() ? request.getConfigurationParameters().keySet() : Set.<String>of();
-        return Stream.of(parameters, System.getProperties().stringPropertyNames(),
-                System.getenv().keySet()).flatMap(Set::stream).map(typed -> typed.replace("\0", ""))
-                .filter(name);
+    private static Stream<String> values(LauncherDiscoveryRequest request, String option) {
+        var given = request.getConfigurationParameters();
+        var parameters = new HashMap<String, String>();
+        if (Requirements.missing().isEmpty()) {
+            given.keySet().stream().filter(OptionLookup::hasPrefix)
+                    .forEach(name -> parameters.put(name, given.get(name).orElse("")));
+        }
+        return Stream.<Map<?, ?>>of(parameters, System.getProperties(), System.getenv())
+                .flatMap(source -> Stream.ofNullable(OptionLookup.find(source, "detsim." + option)));
     }
 
     private static Found suites(LauncherDiscoveryRequest request) {

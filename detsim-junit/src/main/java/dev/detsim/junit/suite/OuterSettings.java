@@ -22,7 +22,7 @@ record OuterSettings(Map<String, String> properties, Map<String, String> variabl
     private static final String OPTION = "-D";
     /** What the simulated machine says of itself, and what differs each time that somebody starts a build. */
     private static final Predicate<String> NOT_OF_THE_TESTS = Pattern.compile("HOME|HOSTNAME|LANG|LOGNAME|PATH|USER"
-            + "|_|SHLVL|OLDPWD|MAVEN_CMD_LINE_ARGS|(JAVA_MAIN_CLASS_|DETSIM_).*|.*=.*|").asMatchPredicate();
+            + "|_|SHLVL|OLDPWD|MAVEN_CMD_LINE_ARGS|(JAVA_MAIN_CLASS_|(?i:DETSIM_)).*|.*=.*|").asMatchPredicate();
     /** Those with which this JVM was started. */
     static final OuterSettings OF_THIS_JVM =
             of(ManagementFactory.getRuntimeMXBean().getInputArguments(), System.getenv());

@@ -6,6 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectUniqu
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.TestList;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CounterNames;
@@ -64,7 +65,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
         var recorder = suite.unit().isJoint() ? TestRecorder.ofJointRun()
                 : new TestRecorder(TestSink.of(Worlds.tests()), suite.last());
         try {
-            run(Worlds.settings().get(PlanSettings.Option.AFTER).map(names -> List.of(names.split(",")))
+            run(Worlds.settings().get(PlanSettings.Option.AFTER).map(TestList::parse)
                     .orElse(suite.before()), recorder,
                     suite.order().isJudged() ? recorder : new TestRecorder(TestSink.withoutResults(), Optional.empty()),
                     WorldLauncher.parameters(suite.parameters(), sim.seed()));

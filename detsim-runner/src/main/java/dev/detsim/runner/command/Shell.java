@@ -4,8 +4,8 @@ import java.util.regex.Pattern;
 
 /** Words of a command that POSIX shells, fish and PowerShell read alike, and cmd if there is nothing in them but what double quotes protect. */
 public final class Shell {
-    /** PowerShell takes a dot for the end of an option, and a comma for a list. */
-    private static final Pattern PLAIN = Pattern.compile("[\\w/:=#+-]+|[\\w./:][\\w./:=#+-]*");
+    /** PowerShell takes a dot for the end of an option, and a comma for a list. A leading {@code #} starts a comment. */
+    private static final Pattern PLAIN = Pattern.compile("(?!#)[\\w/:=#+-]+|[\\w./:][\\w./:=#+-]*");
     /** What means something between double quotes, in one of them or another. */
     private static final Pattern SPECIAL = Pattern.compile("[\"$`\\\\!%\\p{Cntrl}\u201c-\u201e]");
     private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");

@@ -1,5 +1,6 @@
 package dev.detsim.runner.command;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.core.secret.Secrets;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -54,8 +55,16 @@ public record UserProperties(List<String> arguments) {
     }
 
     private static String assignment(String name, String value) {
-        return Secrets.mayHoldSecret(name, value) ? name
+        return !OptionLookup.hasPrefix(name) && Secrets.mayHoldSecret(name, value) ? name
                 : name + "=" + (name.equals("argLine") ? OPTION_IN_VALUE.matcher(value).replaceAll("") : value);
+    }
+
+    /** Returns a copy without the values that are known as secrets by now. A build plugin does not know those of the program's files. */
+    public UserProperties withoutSecrets() {
+        return new UserProperties(arguments.stream().map(argument -> {
+            String[] parts = argument.substring(2).split("=", 2);
+            return parts.length == 1 ? argument : argument.substring(0, 2) + assignment(parts[0], parts[1]);
+        }).toList());
     }
 
     /** Returns these properties followed by the others, without duplicates. */

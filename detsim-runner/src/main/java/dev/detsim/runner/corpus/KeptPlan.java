@@ -3,6 +3,7 @@ package dev.detsim.runner.corpus;
 import dev.detsim.ErrorHandlingError;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.finding.FailureIdentity;
@@ -43,7 +44,7 @@ public final class KeptPlan {
                     explanation.first().seed());
             return explanation.keptBy(save(trial, explanation, unshrunk).map(file -> "mkdir -p %s && cp %s %s"
                     .formatted(Shell.word(target.toString()), Shell.word(file.toString()),
-                            Shell.word(name.toString()))));
+                            Shell.word(name.toString()))).map(Secrets::composed));
         } catch (IOException | UncheckedIOException e) {
             trial.warn("cannot save the plan of this failure: " + e + ". Save it with detsim.planTo");
             return explanation;

@@ -17,6 +17,8 @@ import com.google.gson.stream.JsonWriter;
 import dev.detsim.core.secret.Secrets;
 import java.io.IOException;
 import java.io.StringReader;
+import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;
 import java.time.temporal.Temporal;
 import java.util.Optional;
@@ -25,19 +27,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes JSON. A record is an object, an empty {@link Optional} is an absent member, and a constant or a time is its text. Secrets in
- * strings are masked.
+ * strings are masked, except in the members that detsim composes from names.
  */
 public final class Json {
     private static final Pattern HALF_PAIR = Pattern.compile("\\p{Cs}");
+
+    /** The members with names, paths, commands and plans. The values in commands and plans were masked when those were written. */
+    private static final Pattern COMPOSED = Pattern.compile(
+            "test|subject|module|failed|script|command|keep|plan|faults|fingerprint|ids|hash|detsim\\.(?!command).+");
 
     private Json() {
     }
 
     private static GsonBuilder builder() {
         JsonSerializer<Object> asText = (value, type, context) -> new JsonPrimitive(value.toString());
-        JsonSerializer<String> masked = (text, type, context) -> new JsonPrimitive(Secrets.mask(text));
         return new GsonBuilder().setStrictness(Strictness.STRICT).setObjectToNumberStrategy(ToNumberPolicy.BIG_DECIMAL)
-                .registerTypeAdapter(String.class, masked).registerTypeHierarchyAdapter(Enum.class, asText)
+                .registerTypeAdapter(String.class, new Texts().nullSafe()).registerTypeHierarchyAdapter(Enum.class, asText)
                 .registerTypeHierarchyAdapter(Temporal.class, asText).registerTypeAdapterFactory(new Optionals())
                 .setExclusionStrategies(new Unwritten());
     }
@@ -64,7 +69,20 @@ public final class Json {
 
     /** Half of a surrogate pair becomes U+FFFD, because strict parsers such as jq reject it even if it is escaped. */
     private static String text(Gson gson, Object value) {
-        return HALF_PAIR.matcher(gson.toJson(value)).replaceAll("\uFFFD");
+        var text = new StringWriter();
+        var out = new MemberWriter(text);
+        try {
+            out.setFormattingStyle(gson.newJsonWriter(text).getFormattingStyle());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        gson.toJson(value, value.getClass(), out);
+        return HALF_PAIR.matcher(text.toString()).replaceAll("\uFFFD");
+    }
+
+    /** Returns a result of {@link #read} in a form that is written as it is, because it has been masked before. */
+    public static Object unchanged(Object read) {
+        return new Gson().toJsonTree(read);
     }
 
     /** Reads the result of {@link #encode}. */
@@ -89,6 +107,34 @@ public final class Json {
 
     private static final class Records {
         static final Gson GSON = builder().serializeNulls().create();
+    }
+
+    /** Remembers the member to which the next string, or array of strings, belongs. */
+    private static final class MemberWriter extends JsonWriter {
+        private String member = "";
+
+        MemberWriter(StringWriter text) {
+            super(text);
+        }
+
+        @Override
+        public JsonWriter name(String name) throws IOException {
+            member = name;
+            return super.name(name);
+        }
+    }
+
+    private static final class Texts extends TypeAdapter<String> {
+        @Override
+        public void write(JsonWriter out, String text) throws IOException {
+            boolean isComposed = out instanceof MemberWriter writer && COMPOSED.matcher(writer.member).matches();
+            out.value(isComposed ? text : Secrets.mask(text));
+        }
+
+        @Override
+        public String read(JsonReader in) throws IOException {
+            return in.nextString();
+        }
     }
 
     private static final class Unwritten implements ExclusionStrategy {

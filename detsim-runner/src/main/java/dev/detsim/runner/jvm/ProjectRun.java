@@ -1,6 +1,7 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.agent.ClassFileReader;
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
 import dev.detsim.runner.sweep.FailureKind;
@@ -54,7 +55,7 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
         }
         var builder = new ProcessBuilder(command);
         // A project that depends on detsim would otherwise simulate its tests there too.
-        builder.environment().keySet().removeIf(name -> name.startsWith("DETSIM_"));
+        builder.environment().keySet().removeIf(OptionLookup::hasPrefix);
         return builder;
     }
 
@@ -67,7 +68,7 @@ record ProjectRun(ProjectJvm project, PlainLaunch launch, Path directory) {
         store("ids", launch.ids());
         store("leaves", launch.leaves());
         var parameters = new LinkedHashMap<>(launch.parameters());
-        parameters.keySet().removeIf(key -> key.startsWith("detsim."));
+        parameters.keySet().removeIf(OptionLookup::hasPrefix);
         parameters.put("detsim.all", "false");
         store("parameters", parameters);
     }

@@ -1,6 +1,5 @@
 package dev.detsim.runner.jvm;
 
-import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.launch.JvmArguments;
 import dev.detsim.runner.launch.NativeEncoding;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplayScripts implements Replays {
     private static final Set<String> OUTPUT = Set.of("target", "build", "out", "bin");
-    private static final Pattern VARIABLES = Pattern.compile("DETSIM_AGENT_.*|MAVEN_PROJECTBASEDIR|LANG|LC_.*|TZ");
+    private static final Pattern VARIABLES = Pattern.compile("(?i:DETSIM_?AGENT)\\w*|MAVEN_PROJECTBASEDIR|LANG|LC_.*|TZ");
     private static final String SCRIPT =
             """
                     #!/bin/sh
@@ -75,17 +74,12 @@ public final class ReplayScripts implements Replays {
     @Override
     public Optional<Path> leave(Subject test, long seed, List<String> settings) {
         var script = SuffixedReplays.script(settings).or(() -> path(test, seed))
-                .filter(_ -> test.whyNotForkable().isEmpty() && !capturesSecret(test));
+                .filter(_ -> test.whyNotForkable().isEmpty() && !test.capturesSecret());
         try {
             return script.isPresent() ? Optional.of(write(script.get(), test, seed, settings)) : script;
         } catch (IOException | RuntimeException noPlace) {
             return Optional.empty();
         }
-    }
-
-    /** The script of a sweep without JUnit would hold the serialized body, with the values that it has captured. */
-    private static boolean capturesSecret(Subject test) {
-        return test.replayed().values().stream().flatMap(List::stream).anyMatch(Secrets::containsKnownValue);
     }
 
     @Override

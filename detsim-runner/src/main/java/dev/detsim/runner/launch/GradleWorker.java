@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -40,22 +41,23 @@ public final class GradleWorker {
     /** Prints a line on Gradle's console, which by default shows neither {@code System.err} nor the message of a failure. */
     public static void show(String line) {
         if (!Boolean.getBoolean(SHOWS_OUTPUT)) {
-            print(line);
+            print(Secrets.mask(line));
         }
     }
 
     /** Prints the whole report of a failure on Gradle's console, unless Gradle shows it or it has been printed. */
     public static synchronized void showFailure(Throwable failure) {
         if (isThisJvm() && !Boolean.getBoolean(SHOWS_FAILURES) && SHOWN.add(failure)) {
-            print("detsim: " + (failure instanceof AssertionError || failure.getMessage() == null ? failure
-                    : failure.getMessage()));
+            // A report was masked where it was written. Only that JVM knows which of its lines are commands.
+            print("detsim: " + (failure instanceof AssertionError ? failure
+                    : Secrets.mask(Objects.requireNonNullElse(failure.getMessage(), failure.toString()))));
         }
     }
 
     private static void print(String line) {
         if (isThisJvm()) {
             new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8)
-                    .println(Secrets.mask(System.getProperty(RESULTS) == null ? withVariables(line) : line));
+                    .println(System.getProperty(RESULTS) == null ? withVariables(line) : line);
         }
     }
 

@@ -3,6 +3,7 @@ package dev.detsim.runner.launch;
 import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.DetsimAgent;
 import dev.detsim.agent.JdkVersion;
+import dev.detsim.runner.names.OptionValues;
 import java.lang.management.ManagementFactory;
 import java.lang.reflect.Method;
 import java.nio.file.Files;
@@ -10,7 +11,6 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 /** Decides where simulations run: in this JVM, in a child JVM or a daemon, or under a debugger in a separate class loader. */
 public final class TestHosts {
     private static final String OPTION = "detsim.jdk";
-    private static final String VARIABLE = "DETSIM_JDK";
     /** The connection of the last test run, by its description. Some build tools start a test run for each class. */
     private static final Map<List<String>, Connection> IDLE = new HashMap<>();
 
@@ -38,8 +37,7 @@ public final class TestHosts {
      */
     public static TestHost open(String hostClass, Map<String, String> parameters, Class<?> test, List<Method> selected)
             throws Throwable {
-        var option = Stream.of(parameters.get(OPTION), System.getenv(VARIABLE)).filter(Objects::nonNull)
-                .map(String::strip).filter(value -> !value.isEmpty()).findFirst();
+        var option = new OptionValues(List.of(parameters, System.getenv())).get(OPTION);
         var finder = new JdkFinder(System.getenv(), Path.of(System.getProperty("user.home")), Path.of("/"));
         var own = Path.of(System.getProperty("java.home"));
         var jdk = option.map(home -> JdkFinder.named(OPTION, home))

@@ -1,6 +1,7 @@
 package dev.detsim.runner.launch;
 
 import dev.detsim.agent.CacheHome;
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.runner.names.OptionValues;
 import dev.detsim.runner.tuning.JvmTuning;
 import dev.detsim.runner.tuning.WorkLength;
@@ -25,7 +26,8 @@ public record Work(String tests, OptionValues options, boolean isShort, boolean 
     static Work ofSimulations(List<Method> selected, Map<String, String> parameters) {
         var options = options(parameters);
         boolean isShort = JvmTuning.isSmall(selected, all(parameters).keySet().stream())
-                || JvmTuning.isShort(name -> System.getProperty(name, ""));
+                || JvmTuning.isShort(new OptionValues(List.of(OptionValues.texts(System.getProperties()))),
+                        System.getProperty("test", ""));
         return of(selected.stream().map(method -> method + Arrays.toString(method.getAnnotations())).sorted().toList(),
                 parameters, isShort, isShort || JvmTuning.hasFewSeeds(selected, options, Daemons.areOn(options)));
     }
@@ -37,7 +39,7 @@ public record Work(String tests, OptionValues options, boolean isShort, boolean 
 
     /** Returns the record of some tests in detsim's cache; empty if there is no cache directory. */
     public static Optional<WorkLength> lengthOf(String tests, Map<String, String> options) {
-        return Optional.ofNullable(options.get("DETSIM_AGENT_CACHE")).filter(named -> !named.isBlank()).map(Path::of)
+        return Optional.ofNullable(OptionLookup.find(options, "DETSIM_AGENT_CACHE")).map(Path::of)
                 .or(() -> CacheHome.of(options, System.getProperty("user.home")))
                 .map(directory -> WorkLength.in(directory, tests, options));
     }

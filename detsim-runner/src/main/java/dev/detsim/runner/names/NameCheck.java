@@ -1,5 +1,6 @@
 package dev.detsim.runner.names;
 
+import dev.detsim.agent.option.OptionLookup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -30,12 +31,12 @@ public final class NameCheck {
     /** The system properties that the agent and the server modules read. */
     private static final Set<String> PROPERTIES =
             Set.of("detsim.share", "detsim.memory", "detsim.natives", "detsim.postgres", "detsim.servers");
-    /** The environment variables that the agent, the server modules and start scripts read. */
+    /** The environment variables that the agent and the server modules read. */
     private static final Set<String> VARIABLES = Set.of("DETSIM_AGENT_CACHE", "DETSIM_AGENT_DEBUG",
-            "DETSIM_AGENT_STATICS", "DETSIM_AGENT_POINTS", "DETSIM_JAVA_HOME", "DETSIM_POSTGRES", "DETSIM_SERVERS");
-    /** The names by which builds find detsim itself, and the variables that Kubernetes sets for a service called detsim. */
+            "DETSIM_AGENT_STATICS", "DETSIM_AGENT_POINTS", "DETSIM_POSTGRES", "DETSIM_SERVERS");
+    /** The names by which builds find detsim itself, the JDK of a start script, and the variables that Kubernetes sets for a service called detsim. */
     private static final Pattern OF_THE_BUILD = Pattern.compile("(?i:detsim([._-](version|repository|home))?)"
-            + "|DETSIM_(\\w+_)?(SERVICE_HOST|PORT(_\\w+)?)");
+            + "|DETSIM_JAVA_HOME|DETSIM_(\\w+_)?(SERVICE_HOST|PORT(_\\w+)?)");
     /** Also matches the prefix with two adjacent letters swapped. */
     private static final Pattern PREFIX = Pattern.compile("(?is)(detsim|edtsim|dtesim|destim|detism|detsmi)([._-].*)?");
     private static final int MOST_QUOTED = 500;
@@ -53,13 +54,13 @@ public final class NameCheck {
             Map<String, String> environment) {
         var errors = new ArrayList<String>();
         new TreeMap<>(parameters).forEach((name, value) -> {
-            if (!(properties.contains(name) && (PROPERTIES.contains(name) || OF_THE_BUILD.matcher(name).matches()))) {
+            if (!(properties.contains(name) && (same(PROPERTIES, name).isPresent() || isOfBuild(name)))) {
                 error(name, value, UnaryOperator.identity()).ifPresent(errors::add);
             }
         });
         new TreeMap<>(environment).forEach((name, value) -> {
-            if (!VARIABLES.contains(name) && !OF_THE_BUILD.matcher(name).matches()) {
-                error(name, value, OptionNames::variable).ifPresent(errors::add);
+            if (same(VARIABLES, name).isEmpty() && !isOfBuild(name)) {
+                error(name, value, OptionLookup::variable).ifPresent(errors::add);
             }
         });
         return errors;
@@ -67,7 +68,11 @@ public final class NameCheck {
 
     /** Returns whether a name is any accepted spelling of an option. */
     public static boolean isOption(String name) {
-        return KEYS.stream().anyMatch(key -> OptionNames.areSame(name, key));
+        return KEYS.stream().anyMatch(key -> OptionLookup.areSame(name, key));
+    }
+
+    private static boolean isOfBuild(String name) {
+        return OF_THE_BUILD.matcher(name).matches();
     }
 
     private static Optional<String> error(String typed, String value, UnaryOperator<String> spelling) {
@@ -93,7 +98,7 @@ public final class NameCheck {
     }
 
     private static Optional<String> same(Set<String> known, String name) {
-        return known.stream().filter(right -> OptionNames.areSame(name, right)).findFirst();
+        return known.stream().filter(right -> OptionLookup.areSame(name, right)).findFirst();
     }
 
     /** A former name leads to the current name. */

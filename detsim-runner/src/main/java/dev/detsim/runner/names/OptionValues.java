@@ -1,5 +1,6 @@
 package dev.detsim.runner.names;
 
+import dev.detsim.agent.option.OptionLookup;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,8 +8,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Looks up options for the build plugins and the test engine, which cannot use the option parser because it needs JDK 25. That parser
- * validates the values later.
+ * The unparsed options of several sources, for the build plugins and the test engine. They cannot use the option parser because it needs
+ * JDK 25. That parser validates the values later.
  *
  * @param sources properties or environment variables, in the order of their precedence
  */
@@ -22,10 +23,7 @@ public record OptionValues(List<Map<String, String>> sources) {
 
     /** Returns the value of an option under any spelling of its key. An empty value counts as none. */
     public Optional<String> get(String key) {
-        return sources.stream().flatMap(source -> Stream.concat(Stream.ofNullable(source.get(key)),
-                source.entrySet().stream().filter(entry -> OptionNames.areSame(entry.getKey(), key))
-                        .sorted(Map.Entry.comparingByKey()).map(Map.Entry::getValue)))
-                .map(value -> value.replace("\0", "").strip()).filter(value -> !value.isEmpty()).findFirst();
+        return sources.stream().flatMap(source -> Stream.ofNullable(OptionLookup.find(source, key))).findFirst();
     }
 
     /** Returns whether a Boolean option is true. */

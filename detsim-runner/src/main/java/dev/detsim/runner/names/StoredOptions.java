@@ -1,5 +1,6 @@
 package dev.detsim.runner.names;
 
+import dev.detsim.agent.option.OptionLookup;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,9 +18,9 @@ public final class StoredOptions {
     public static Map<String, String> upgrade(Map<String, String> stored) {
         var current = new TreeMap<String, String>();
         stored.forEach((name, value) -> {
-            String key = RENAMED.entrySet().stream().filter(former -> OptionNames.areSame(name, former.getKey()))
+            String key = RENAMED.entrySet().stream().filter(former -> OptionLookup.areSame(name, former.getKey()))
                     .map(Map.Entry::getValue).findFirst().orElse(name);
-            if (key.equals(name) || stored.keySet().stream().noneMatch(other -> OptionNames.areSame(other, key))) {
+            if (key.equals(name) || stored.keySet().stream().noneMatch(other -> OptionLookup.areSame(other, key))) {
                 current.put(key, NameCheck.isOption(key) ? value(key, value) : value);
             }
         });
@@ -28,7 +29,7 @@ public final class StoredOptions {
 
     private static String value(String key, String stored) {
         String text = asSaved(stored.replace("\0", ""));
-        return OptionNames.areSame(key, "detsim.delays") && text.strip().equalsIgnoreCase("drawn") ? "random" : text;
+        return OptionLookup.areSame(key, "detsim.delays") && text.strip().equalsIgnoreCase("drawn") ? "random" : text;
     }
 
     /** JUnit reads its file as Latin-1, but users have stored paths in it as UTF-8. */

@@ -1,10 +1,9 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.names.OptionNames;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -15,17 +14,13 @@ final class DoubleNames {
 
     static List<String> warnings(KnobSource source) {
         return Stream.of(Knob.values()).flatMap(knob -> Stream.concat(
-                twice(source.names(), knob.key(), name -> source.parameters().apply(name).orElse("")),
-                twice(source.environment().keySet(), knob.variable(),
-                        name -> source.environment().getOrDefault(name, ""))))
-                .toList();
+                twice(source.parametersOf(knob), knob.key()), twice(source.environment(), knob.variable()))).toList();
     }
 
-    /** The documented spelling counts, or else the first in alphabetical order. */
-    private static Stream<String> twice(Set<String> names, String right, UnaryOperator<String> values) {
-        var given = names.stream().filter(name -> OptionNames.areSame(name, right) && !values.apply(name).isBlank())
-                .sorted(Comparator.comparing((String name) -> !name.equals(right)).thenComparing(name -> name))
-                .toList();
+    private static Stream<String> twice(Map<String, String> source, String right) {
+        UnaryOperator<String> values = name -> source.getOrDefault(name, "");
+        var given = OptionLookup.spellings(source.keySet(), right).stream()
+                .filter(name -> !values.apply(name).isBlank()).toList();
         return given.stream().skip(1).filter(name -> !values.apply(name).equals(values.apply(given.getFirst())))
                 .map(name -> "[%s] is [%s], and [%s] is [%s]: both name the same option, and detsim uses the first; remove one of them"
                         .formatted(given.getFirst(), EditedText.excerpt(values.apply(given.getFirst())), name,

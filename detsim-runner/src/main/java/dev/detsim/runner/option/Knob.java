@@ -1,7 +1,7 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.runner.names.NameCheck;
-import dev.detsim.runner.names.OptionNames;
 
 /**
  * A setting that can be changed from outside. It is one name: a configuration parameter of the JUnit Platform, which
@@ -182,7 +182,7 @@ public enum Knob {
 
     /** The variable in the environment: {@code DETSIM_TIME_LIMIT} for {@code detsim.timeLimit}. */
     public String variable() {
-        return OptionNames.variable(key);
+        return OptionLookup.variable(key);
     }
 
     /** Whether a property or variable of this name sets a knob, in whatever spelling. */

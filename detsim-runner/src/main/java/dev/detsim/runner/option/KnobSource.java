@@ -1,7 +1,7 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.runner.names.NameCheck;
-import dev.detsim.runner.names.OptionNames;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,8 +28,13 @@ public record KnobSource(Function<String, Optional<String>> parameters, Set<Stri
 
     /** Returns the setting of an option: a parameter or system property, or else a variable. */
     Optional<Setting> setting(Knob knob) {
-        return setting(knob, knob.key(), names, parameters).or(() -> setting(knob, knob.variable(),
-                environment.keySet(), name -> Optional.ofNullable(environment.get(name))));
+        return setting(knob, knob.key(), parametersOf(knob)).or(() -> setting(knob, knob.variable(), environment));
+    }
+
+    /** Returns the values of an option's spellings among the parameters. A framework may know a parameter that it cannot list. */
+    Map<String, String> parametersOf(Knob knob) {
+        return Stream.concat(Stream.of(knob.key()), OptionLookup.spellings(names, knob.key()).stream()).distinct()
+                .collect(Collectors.toMap(name -> name, name -> parameters.apply(name).orElse("")));
     }
 
     /** Returns a message for each name that is misspelled or misplaced. */
@@ -39,13 +44,8 @@ public record KnobSource(Function<String, Optional<String>> parameters, Set<Stri
                 properties, environment);
     }
 
-    /** The right spelling comes first. */
-    private static Optional<Setting> setting(Knob knob, String right, Set<String> names,
-            Function<String, Optional<String>> values) {
-        var others = names.stream().filter(name -> !name.equals(right) && OptionNames.areSame(name, right)).sorted();
-        return Stream.concat(Stream.of(right), others).flatMap(
-                name -> values.apply(name).map(String::strip).filter(text -> !text.isEmpty())
-                        .map(text -> new Setting(knob, knob.form().meant(text), right)).stream())
-                .findFirst();
+    private static Optional<Setting> setting(Knob knob, String name, Map<String, String> source) {
+        return Optional.ofNullable(OptionLookup.find(source, name))
+                .map(text -> new Setting(knob, knob.form().meant(text), name));
     }
 }

@@ -4,16 +4,17 @@ import dev.detsim.Delays;
 import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
+import dev.detsim.core.plan.TestList;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.runner.option.Settings.NodeOutput;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
 /** Turns valid options into {@link Settings}. */
 record SettingsParser(Knobs given) {
@@ -92,8 +93,7 @@ record SettingsParser(Knobs given) {
     private Settings.PlainTests plainTests() {
         return new Settings.PlainTests(given.isForOrdinaryTests(), given.text(Knob.ALL), given.isOn(Knob.STRICT),
                 given.isOn(Knob.PER_METHOD),
-                given.text(Knob.AFTER).stream().flatMap(names -> Stream.of(names.split(","))).map(String::strip)
-                        .toList());
+                given.text(Knob.AFTER).map(TestList::parse).orElse(List.of()));
     }
 
     private Optional<Path> path(Knob option) {

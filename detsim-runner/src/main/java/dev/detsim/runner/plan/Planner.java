@@ -10,6 +10,7 @@ import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.plan.Sample;
+import dev.detsim.core.plan.TestList;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.JvmOptions;
 import dev.detsim.core.symptom.SymptomRules;
@@ -138,7 +139,7 @@ public record Planner(Subject subject, SimBody body, Defaults defaults, Instant 
         return JvmOptions.current(System.getProperties())
                 .with(Option.STRICT, subject.isOrdinary() && settings.plainTests().strict() ? "true" : "")
                 .with(Option.SYMPTOMS, symptoms(settings).inPlan())
-                .with(Option.AFTER, String.join(",", subject.before()))
+                .with(Option.AFTER, TestList.text(subject.before()))
                 .with(Option.FAULTRATE, settings.overrides().faultRate().orElse(""))
                 .with(Option.SAMPLE, settings.overrides().sample().map(Sample::toString).orElse(""))
                 .with(Option.INPUTS,

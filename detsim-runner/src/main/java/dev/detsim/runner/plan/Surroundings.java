@@ -1,5 +1,6 @@
 package dev.detsim.runner.plan;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.secret.MaskedOutput;
 import dev.detsim.core.secret.Secrets;
@@ -60,9 +61,9 @@ public record Surroundings(SeedRunner runner, SeedProcesses jvms, RealClocks clo
     public record Console(PrintStream out, PrintStream err) {
     }
 
-    /** Whether a name was set for this JVM, as a system property or in the environment, and not in a file. */
+    /** Returns whether a key is set as a system property, or a variable in the environment, and not only in a file. */
     public boolean isSetOutside(String name) {
-        return system.containsKey(name) || environment.containsKey(name);
+        return OptionLookup.find(name.contains(".") ? system : environment, name) != null;
     }
 
     /** Whether this JVM was started for one test and has run one world, so that it knows as little of others as a new one would. */

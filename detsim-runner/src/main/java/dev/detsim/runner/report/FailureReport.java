@@ -1,6 +1,8 @@
 package dev.detsim.runner.report;
 
 import dev.detsim.Race;
+import dev.detsim.core.plan.TestList;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.command.Shell;
@@ -141,7 +143,7 @@ public final class FailureReport {
 
     private List<String> footer(Explanation explanation) {
         return Stream.of(Optional.of("Fingerprint: " + fingerprint),
-                script(explanation).map(script -> "Fast replay: " + Shell.word(script)),
+                script(explanation).map(script -> Secrets.composed("Fast replay: " + Shell.word(script))),
                 explanation.keepCommand().map("Keep as a regression test: "::concat)).flatMap(Optional::stream)
                 .toList();
     }
@@ -221,7 +223,7 @@ public final class FailureReport {
             more.add(new Setting(Knob.ALL, "true", Knob.ALL.key()));
         }
         if (!failure.test().before().isEmpty() && options.plainTests().after().isEmpty()) {
-            more.add(new Setting(Knob.AFTER, String.join(",", failure.test().before()), Knob.AFTER.key()));
+            more.add(new Setting(Knob.AFTER, TestList.text(failure.test().before()), Knob.AFTER.key()));
         }
         failure.first().recording().input().map(Recording.Input::sample).filter(sample -> !sample.isEmpty())
                 .filter(_ -> options.overrides().sample().isEmpty() && !(options.mode() instanceof Mode.PlanReplay))

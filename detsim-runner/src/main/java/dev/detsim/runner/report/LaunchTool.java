@@ -1,5 +1,6 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.launch.JvmArguments;
@@ -82,8 +83,8 @@ public record LaunchTool(Kind kind, String program, String task, UserProperties 
 
     /** Returns the system property, as {@code name=value}, from which {@link #of} restores this tool. */
     String saved() {
-        return SAVED + "="
-                + String.join("\t", kind.name(), program, task, properties.encoded(), Boolean.toString(isInferred));
+        return Secrets.composed(SAVED + "=" + String.join("\t", kind.name(), program, task,
+                properties.withoutSecrets().encoded(), Boolean.toString(isInferred)));
     }
 
     private static Optional<UserProperties> fromPlugin(Properties system) {
@@ -135,7 +136,7 @@ public record LaunchTool(Kind kind, String program, String task, UserProperties 
         var task = folder(system, "org.gradle.internal.worker.tmpdir").map(work -> work.getParent().getFileName())
                 .map(Path::toString).orElse(GRADLE.task);
         var path = (":" + root.get().relativize(project.get()) + ":").replace('/', ':').replace("::", ":");
-        var tool = new LaunchTool(Kind.GRADLE, GRADLE.program, path + task);
+        var tool = new LaunchTool(Kind.GRADLE, GRADLE.program, Shell.word(path + task));
         return Files.exists(root.get().resolve("gradlew")) ? tool.calledBy("./gradlew") : tool;
     }
 

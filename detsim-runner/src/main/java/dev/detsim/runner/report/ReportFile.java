@@ -127,7 +127,7 @@ public final class ReportFile {
             whole.put(UNFINISHED, true);
         }
         whole.put("failed", failed.distinct().toList());
-        whole.put("tests", Stream.concat(kept.stream(), reports.stream()).toList());
+        whole.put("tests", Stream.concat(kept.stream().map(Json::unchanged), reports.stream()).toList());
         return Json.write(whole) + "\n";
     }
 

@@ -1,5 +1,7 @@
 package dev.detsim.runner.report;
 
+import dev.detsim.agent.option.OptionLookup;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.option.Knob;
@@ -25,7 +27,12 @@ public final class ReproduceCommand {
     /** What begins a command and stands for the wrapper, too. */
     private static final Pattern PROGRAM = Pattern.compile("^(mvn|gradle)(?= )");
     /** What a name may have that a tool or a shell could take for something else: one character of it, with {@code ?} or {@code *} instead. */
-    private static final Pattern SPECIAL = Pattern.compile("[^\\p{L}\\p{N}_.*()' -]|^ | $");
+    private static final Pattern SPECIAL = Pattern.compile("[^\\p{L}\\p{N}_.*()' -]|^-");
+    /** Surefire trims the name of a method before it compares it, so there is no character left for a {@code ?}. */
+    private static final Pattern TRIMMED = Pattern.compile("^[\\x00- ]+|[\\x00- ]+\\z");
+    /** An argument that names Maven's modules or profiles, or a task of Gradle. */
+    private static final Pattern BUILD_PART = Pattern
+            .compile("(?<!\\S)(?:(?:-pl|-P|-f|--projects|--activate-profiles|--file)[ =]?\"?|:)[\\w.,:/!-]++(?!=)");
     private static final String INFERRED =
             "The -P and -D values are this task's system properties, because Gradle hides its command line."
                     + " If you passed others, use those.";
@@ -36,34 +43,40 @@ public final class ReproduceCommand {
     /** The command, with every knob that was set and decides about a single run, and {@code more}. */
     public static String of(LaunchTool tool, Subject test, long seed, Settings options, List<Setting> more) {
         var settings = settings(seed, options, more);
-        var command = options.output().command().orElse(tool.program() + " " + tool.task());
-        var called = PROGRAM.matcher(command).replaceFirst(Matcher.quoteReplacement(tool.program()));
+        var called = called(tool, options);
         var properties = properties(tool);
-        return switch (tool.kind()) {
+        return Secrets.composed(switch (tool.kind()) {
             case MAVEN, MAVEN_MODULES, FAILSAFE, FAILSAFE_MODULES -> append(called,
                     Stream.concat(selection(tool.kind(), called, test), options(settings, properties)));
             case GRADLE -> append(gradle(called, test.selected(), settings), properties.printable());
             case OTHER -> "run %s with the VM option%s %s".formatted(
                     test.qualified(), settings.size() == 1 ? "" : "s",
                     options(settings, properties).collect(Collectors.joining(" ")));
-        };
+        });
     }
 
     /** Returns the command that repeats a build of Maven or Gradle with one option changed. */
     public static String ofBuild(LaunchTool tool, Settings options, Setting changed) {
-        var command = options.output().command().orElse(tool.program() + " " + tool.task());
-        var called = PROGRAM.matcher(command).replaceFirst(Matcher.quoteReplacement(tool.program()));
+        var called = called(tool, options);
         boolean selectsAll = called.matches(".*(detsim-maven-plugin|detsimTest).*");
         var settings = Stream.concat(options.given().settings().stream()
                 .filter(given -> given.knob() != changed.knob() && given.knob() != Knob.COMMAND
                         && !(selectsAll && given.knob() == Knob.ALL && given.text().equals("true"))),
                 Stream.of(changed)).toList();
         if (tool.kind() == LaunchTool.Kind.GRADLE) {
-            return append(gradle(called, Map.of(), settings), properties(tool).printable());
+            return Secrets.composed(append(gradle(called, Map.of(), settings), properties(tool).printable()));
         }
         var selection = Stream.of("test", "it.test")
                 .flatMap(name -> Stream.ofNullable(System.getProperty(name)).map(value -> "-D" + name + "=" + value));
-        return append(called, Stream.concat(selection, options(settings, properties(tool))));
+        return Secrets.composed(append(called, Stream.concat(selection, options(settings, properties(tool)))));
+    }
+
+    /** Returns the beginning of a command. {@code detsim.command} is free text, in which only the names of the build's parts are safe. */
+    private static String called(LaunchTool tool, Settings options) {
+        options.output().command()
+                .ifPresent(given -> BUILD_PART.matcher(given).results().forEach(part -> Secrets.composed(part.group())));
+        var command = options.output().command().map(Secrets::mask).orElse(tool.program() + " " + tool.task());
+        return PROGRAM.matcher(command).replaceFirst(Matcher.quoteReplacement(tool.program()));
     }
 
     /** Returns the lines that tell the user what to add to the command, each after a line break. */
@@ -124,16 +137,18 @@ public final class ReproduceCommand {
     }
 
     private static String name(String name, String any) {
-        return SPECIAL.matcher(name).replaceAll(any);
+        // Surefire's question mark stands for one char, not for a code point.
+        return SPECIAL.matcher(TRIMMED.matcher(name).replaceAll("*"))
+                .replaceAll(found -> any.repeat(found.group().length()));
     }
 
     /** {@code detsim.memory} and Jupiter's parameters are no options of the runner, but other values would give another run. */
     private static UserProperties properties(LaunchTool tool) {
         var properties = System.getProperties().stringPropertyNames().stream()
-                .filter(name -> name.equals("detsim.memory") || name.startsWith("junit.jupiter."))
+                .filter(name -> OptionLookup.areSame(name, "detsim.memory") || name.startsWith("junit.jupiter."))
                 .collect(Collectors.toMap(name -> name, name -> System.getProperty(name, "")));
-        return tool.kind() == LaunchTool.Kind.GRADLE ? tool.properties()
-                : tool.properties().and(UserProperties.of("-D", properties));
+        var given = tool.properties().withoutSecrets();
+        return tool.kind() == LaunchTool.Kind.GRADLE ? given : given.and(UserProperties.of("-D", properties));
     }
 
     private static Stream<String> options(List<Setting> settings, UserProperties properties) {

@@ -13,6 +13,7 @@ import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Seeds;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -87,12 +88,13 @@ public final class MergedUnits implements SeedRunner, RealClocks, AutoCloseable 
                         .formatted(options.seed(), current)));
     }
 
-    /** Returns whether a secret was masked in a failure of a stored run, or in its symptoms. */
+    /** Returns whether a secret was masked in a failure of a stored run, in its symptoms, or in the name of one of its tests. */
     public static boolean hasMaskedFailure(RunResult run) {
         var failures = Stream.concat(run.failure().stream(),
                 run.tests().values().stream().flatMap(test -> test.failure().stream()));
-        return failures.anyMatch(failure -> run.recording().symptoms().toString().contains(Secrets.MASK)
-                || CauseChain.withSuppressed(failure).anyMatch(thrown -> thrown.toString().contains(Secrets.MASK)));
+        var texts = failures.flatMap(failure -> Stream.concat(Stream.of(run.recording().symptoms().toString()),
+                CauseChain.withSuppressed(failure).map(thrown -> thrown + Arrays.toString(thrown.getStackTrace()))));
+        return Stream.concat(run.tests().keySet().stream(), texts).anyMatch(text -> text.contains(Secrets.MASK));
     }
 
     private boolean hasSeeds(Unit unit) {

@@ -109,6 +109,11 @@ public interface Subject {
         return selected();
     }
 
+    /** Returns whether {@link #replayed} holds values of the program, and a secret is among them. */
+    default boolean capturesSecret() {
+        return false;
+    }
+
     /**
      * {@code pkg.OrdersTest.pays(int)[2]}: what files call one of its tests, of which it says {@code about}; empty if that only contains
      * tests.

@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -83,7 +82,7 @@ public final class JvmTuning {
      * @param isCheaperWithC1 the result of an earlier run, if there is one
      */
     public static List<String> ofSuite(String given, OptionValues options, Optional<Boolean> isCheaperWithC1) {
-        boolean isShort = isShort(name -> options.get(name).orElse(""));
+        boolean isShort = isShort(options, options.get("test").orElse(""));
         var tuning = new ArrayList<>(options(given, isShort, isCheaperWithC1.orElse(hasFewSeedsEach(options))));
         if (tuning.contains(ONLY_C1) && !isOneRun(options) && detectsRaces(options)) {
             tuning.add("-D" + SEES_RACES + "=true");
@@ -102,13 +101,11 @@ public final class JvmTuning {
         return options.get("detsim.races").filter("off"::equalsIgnoreCase).isEmpty();
     }
 
-    /** Returns whether these system properties select one seed, or a few seeds of one test class without a search. Unknown properties are empty. */
-    public static boolean isShort(UnaryOperator<String> properties) {
-        String seeds = properties.apply("detsim.seeds").strip();
-        return !properties.apply("detsim.seed").isEmpty() || !properties.apply("detsim.plan").isEmpty()
-                || (seeds.matches("\\d{1,2}") && Integer.parseInt(seeds) <= FEW_SEEDS
-                        && properties.apply("test").matches("[\\w.$]+(#\\w+)?")
-                        && properties.apply("detsim.enumerate").strip().matches("(off)?"));
+    /** Returns whether these options select one seed, or a few seeds of one test class without a search. {@code test} is Surefire's selection. */
+    public static boolean isShort(OptionValues options, String test) {
+        String seeds = options.get("detsim.seeds").orElse("");
+        return isOneRun(options) || (seeds.matches("\\d{1,2}") && Integer.parseInt(seeds) <= FEW_SEEDS
+                && test.matches("[\\w.$]+(#\\w+)?") && options.get("detsim.enumerate").orElse("off").equals("off"));
     }
 
     /**

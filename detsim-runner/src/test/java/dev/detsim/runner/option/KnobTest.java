@@ -92,7 +92,8 @@ class KnobTest {
                 .containsExactly(
                         "[detsim.share] has no effect here, because it is read at JVM startup: set it as a system"
                                 + " property, as in -Ddetsim.share=com.example.");
-        assertThat(new KnobSource(Optional::of, Set.of("detsim.share"), Map.of()).nameErrors()).isEmpty();
+        assertThat(new KnobSource(Optional::of, Set.of("detsim.share", "detsim.MEMORY"),
+                Map.of("detsim_agent_points", "off")).nameErrors()).isEmpty();
     }
 
     @Test

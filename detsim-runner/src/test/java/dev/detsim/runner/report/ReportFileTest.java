@@ -3,6 +3,8 @@ package dev.detsim.runner.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.core.secret.Secrets;
+import dev.detsim.runner.json.Json;
 import dev.detsim.runner.report.TestReport.Verdict;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -43,6 +45,22 @@ class ReportFileTest {
                 .add(List.of(test("a", "Old", START.minusSeconds(1)), test("a", "New", START.plusSeconds(1))));
         new ReportFile(file().toString(), Optional.of(START)).add(List.of(test("b", "New", START.plusSeconds(2))));
         assertThat(tests()).containsExactly("a/New", "b/New");
+    }
+
+    /** The module and the test are names, and an entry of another JVM has been masked there. */
+    @Test
+    void aSecretThatEqualsANameChangesNoEntry() throws IOException {
+        var report = new ReportFile(file().toString(), Optional.of(START));
+        report.add(List.of(test("stockroom", "stockroom", START)));
+        try {
+            Secrets.learn("DB_PASSWORD", "stockroom");
+            Secrets.learn("DB_SECRET", START.toString());
+            report.add(List.of(test("stockroom", "stockroom", START)));
+            assertThat(Files.readString(file())).doesNotContain("***");
+            assertThat(Json.line(Map.of("message", List.of("stockroom")))).isEqualTo("{\"message\":[\"***\"]}");
+        } finally {
+            Secrets.forget();
+        }
     }
 
     /** A test that is run again in the same build has two verdicts. */

@@ -3,7 +3,9 @@ package dev.detsim.runner.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.SimBody;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.command.Shell;
+import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
@@ -59,7 +61,7 @@ class ReproduceCommandTest {
 
     @Test
     void surefireFindsLineBreaksAndOuterSpaces() {
-        assertThat(command(LaunchTool.MAVEN, Map.of(), Map.of("T", List.of(" a\nb ")))).contains("#?a?b?\"");
+        assertThat(command(LaunchTool.MAVEN, Map.of(), Map.of("T", List.of(" a\nb ")))).contains("#*a?b*\"");
     }
 
     @Test
@@ -87,6 +89,23 @@ class ReproduceCommandTest {
                 .startsWith("./mvnw -Pslow test ");
         assertThat(command(ORDERS, Map.of("detsim.command", "gradle :a:b"), Map.of("T", List.of())))
                 .startsWith("env DETSIM_SEED=7 ./gradlew :a:b ");
+    }
+
+    @Test
+    void namesStayWholeAndValuesAreMaskedIfASecretEqualsThem() {
+        var test = Map.of("T", List.of("stockroom"));
+        var tool = new LaunchTool(LaunchTool.Kind.MAVEN, "mvn", "test",
+                UserProperties.of("-D", Map.of("login", "stockroom")), false);
+        try {
+            Secrets.learn("DB_PASSWORD", "stockroom");
+            assertThat(Plain.text(command(tool, Map.of("detsim.command", "mvn -pl stockroom -Pstockroom -Da=stockroom"), test)))
+                    .isEqualTo("mvn -pl stockroom -Pstockroom -Da=*** -Dtest=T#stockroom \"-Ddetsim.seed=7\"");
+            assertThat(ReproduceCommand.advice(tool)).contains("Add -Dlogin=VALUE");
+            assertThat(Plain.text(command(ORDERS, Map.of("detsim.command", "gradle :stockroom:test"), test)))
+                    .contains(" ./gradlew :stockroom:test ");
+        } finally {
+            Secrets.forget();
+        }
     }
 
     /** By the one shell that is on every machine of a build. */

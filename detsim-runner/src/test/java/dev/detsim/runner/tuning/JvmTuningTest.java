@@ -65,9 +65,9 @@ class JvmTuningTest {
     @CsvSource({"7, '', '', true", "'', 20, OrdersTest#places, true", "'', 21, OrdersTest, false", "'', 20, '', false",
         "'', 20, *Test, false", "'', many, OrdersTest, false", "'', '', OrdersTest, false"})
     void aRunIsShortIfItHasFewSeedsInAll(String seed, String seeds, String test, boolean isShort) {
-        var properties = Map.of("detsim.seed", seed, "detsim.seeds", seeds, "test", test);
+        var properties = Map.of("detsim.seed", seed, "detsim.SEEDS", seeds);
 
-        assertThat(JvmTuning.isShort(name -> properties.getOrDefault(name, ""))).isEqualTo(isShort);
+        assertThat(JvmTuning.isShort(new OptionValues(List.of(properties)), test)).isEqualTo(isShort);
     }
 
     /** Has the attributes of the annotation in detsim-junit. */

@@ -49,8 +49,8 @@ final class IgnoredSettings implements Action<Task> {
         tasks = project.provider(() -> project.getTasks().withType(Test.class).getNames().stream()
                 .filter(name -> !name.equals(from.getName()) && !name.equals(to.getName())).toList());
         hasTestNgSuite = project.provider(() -> Frameworks.hasTestNgSuite(from));
-        properties = project.getProviders().systemPropertiesPrefixedBy("detsim.");
-        variables = project.getProviders().environmentVariablesPrefixedBy("DETSIM_");
+        properties = GivenOptions.properties(project);
+        variables = GivenOptions.variables(project);
         dropsModulePath = project.provider(
                 () -> from.getModularity().getInferModulePath().get()
                         && !to.getModularity().getInferModulePath().get());

@@ -1,5 +1,6 @@
 package dev.detsim.gradle;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.runner.command.Shell;
 import dev.detsim.runner.command.UserProperties;
 import dev.detsim.runner.names.OptionValues;
@@ -36,8 +37,8 @@ final class Launch implements Action<Task> {
     }
 
     static void prepare(Test task, Project project) {
-        var variables = project.getProviders().environmentVariablesPrefixedBy("DETSIM_");
-        var properties = project.getProviders().systemPropertiesPrefixedBy("detsim.");
+        var variables = GivenOptions.variables(project);
+        var properties = GivenOptions.properties(project);
         var gradle = new File(project.getRootDir(), "gradlew").exists() ? "./gradlew " : "gradle ";
         task.getInputs().property("detsim.variables", variables);
         task.getInputs().property("detsim.properties", properties);
@@ -48,9 +49,9 @@ final class Launch implements Action<Task> {
         trackProjectOptions(task, project);
         // The configuration cache would keep the inherited variables for later builds. Those that the build file sets after this are kept.
         var environment = new HashMap<>(task.getEnvironment());
-        environment.keySet().removeIf(name -> name.startsWith("DETSIM_"));
+        environment.keySet().removeIf(OptionLookup::hasPrefix);
         task.setEnvironment(environment);
-        task.doFirst(new Launch(gradle + initScripts(project) + task.getPath(),
+        task.doFirst(new Launch(gradle + initScripts(project) + Shell.word(task.getPath()),
                 project.getObjects().newInstance(CommandLine.class), variables,
                 properties));
     }
@@ -114,20 +115,30 @@ final class Launch implements Action<Task> {
         if (!hasOwnAgent) {
             test.systemProperty("dev.detsim.launch.added", "agent " + String.join(" ", tuning));
         }
-        test.getSystemProperties().putIfAbsent("detsim.command", command);
+        var given = new OptionValues(List.of(properties.get(), variables.get()));
+        if (OptionLookup.find(test.getSystemProperties(), "detsim.command") == null
+                && OptionLookup.find(properties.get(), "detsim.command") == null) {
+            test.systemProperty("detsim.command", command);
+        }
         test.systemProperty(UserProperties.PROPERTY, commandLine.userProperties().encoded());
         TestConsole.prepare(test);
-        if (test.getName().equals(WorldsTest.NAME) && !properties.get().containsKey("detsim.progress")
-                && !variables.get().containsKey("DETSIM_PROGRESS")) {
+        if (test.getName().equals(WorldsTest.NAME) && given.get("detsim.progress").isEmpty()) {
             TestHeartbeat.watch(test);
         }
-        test.systemProperties(properties.get());
+        test.setSystemProperties(overridden(test.getSystemProperties(), properties.get()));
         test.systemProperty("dev.detsim.gradle.results", test.getBinaryResultsDirectory().get().getAsFile().getPath());
-        var environment = new HashMap<>(test.getEnvironment());
-        if (test.getName().equals(WorldsTest.NAME)) {
-            environment.putIfAbsent("DETSIM_ALL", "true");
+        var environment = overridden(test.getEnvironment(), variables.get());
+        if (test.getName().equals(WorldsTest.NAME) && OptionLookup.find(environment, "DETSIM_ALL") == null) {
+            environment.put("DETSIM_ALL", "true");
         }
-        environment.putAll(variables.get());
         test.setEnvironment(environment);
+    }
+
+    /** Returns the values of the build file, in which the user's options replace those of any spelling. */
+    private static Map<String, Object> overridden(Map<String, Object> ofBuildFile, Map<String, String> given) {
+        var all = new HashMap<>(ofBuildFile);
+        given.keySet().forEach(name -> OptionLookup.spellings(ofBuildFile.keySet(), name).forEach(all::remove));
+        all.putAll(given);
+        return all;
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.gradle;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.runner.names.OptionValues;
 import java.io.File;
 import java.io.IOException;
@@ -62,7 +63,7 @@ final class Options implements Transformer<List<File>, Set<FileSystemLocation>> 
 
     private static Map<String, String> among(Map<?, ?> values) {
         var options = new TreeMap<>(OptionValues.texts(values));
-        options.keySet().removeIf(name -> !name.replace("\0", "").matches("(?is)[^a-z]*detsim.*"));
+        options.keySet().removeIf(name -> !OptionLookup.hasPrefix(name));
         return options;
     }
 

@@ -2,6 +2,7 @@ package dev.detsim.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.core.access.WorldAccess;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,7 +61,7 @@ final class BrokerJars {
 
     /** For a user ID without a name, the JDK gives the home directory as "?", which must not become a directory of the project. */
     static Path cacheDirectory(Map<String, String> environment, String userHome) throws IOException {
-        String named = environment.getOrDefault("DETSIM_AGENT_CACHE", "");
+        String named = OptionLookup.text(environment, "DETSIM_AGENT_CACHE");
         if (!named.isBlank()) {
             return Path.of(named);
         }

@@ -1,5 +1,6 @@
 package dev.detsim.maven;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.runner.command.UserProperties;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,10 +22,12 @@ record TestProperties(MavenSession session, MojoExecution execution, PluginDescr
         var given = session.getRepositorySession().getUserProperties(); // as they were when Maven began
         properties.put(UserProperties.PROPERTY, UserProperties.of("-D", given).encoded());
         var user = session.getUserProperties();
+        // The goal's spelling of an option would take precedence over the user's.
+        properties.keySet().removeIf(name -> OptionLookup.hasPrefix(name) && OptionLookup.find(user, name) != null);
         if (getsUserProperties) {
             properties.keySet().removeAll(user.keySet());
         } else {
-            user.stringPropertyNames().stream().filter(name -> name.startsWith("detsim."))
+            user.stringPropertyNames().stream().filter(OptionLookup::hasPrefix)
                     .forEach(name -> properties.put(name, user.getProperty(name)));
         }
         return properties;

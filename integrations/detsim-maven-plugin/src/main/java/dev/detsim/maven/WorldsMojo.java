@@ -3,6 +3,7 @@ package dev.detsim.maven;
 import dev.detsim.runner.launch.PluginDaemon;
 import dev.detsim.runner.launch.ProofLedger;
 import dev.detsim.runner.launch.Work;
+import dev.detsim.runner.names.OptionValues;
 import dev.detsim.runner.summary.ClosingTable;
 import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.tuning.WorkLength;
@@ -67,7 +68,7 @@ abstract class WorldsMojo extends AbstractMojo {
     private String all;
 
     /** Whether the goal passes although an execution cannot be simulated, or no test of the whole build was. */
-    @Parameter(property = "detsim.allowUnsimulated", defaultValue = "${env.DETSIM_ALLOW_UNSIMULATED}")
+    @Parameter(property = "detsim.allowUnsimulated")
     private boolean allowUnsimulated;
 
     private final Expressions expressions = this::text;
@@ -111,7 +112,7 @@ abstract class WorldsMojo extends AbstractMojo {
         if (summary.endModule()) {
             context().remove(execution.getGoal());
             checks.requireNamedTests(project);
-            summary.close(getLog(), Optional.of(table), !allowUnsimulated && !isDryRun() && !areTestsSkipped());
+            summary.close(getLog(), Optional.of(table), !allowsUnsimulated() && !isDryRun() && !areTestsSkipped());
             if (!isDryRun() && execution.getSource() == MojoExecution.Source.CLI) {
                 checks.requireProof(summary.proof());
             }
@@ -367,6 +368,12 @@ abstract class WorldsMojo extends AbstractMojo {
             properties.put("junit.platform.execution.dryRun.enabled", "true");
         }
         return properties;
+    }
+
+    private boolean allowsUnsimulated() {
+        return allowUnsimulated
+                || new OptionValues(List.of(OptionValues.texts(session.getUserProperties()), System.getenv()))
+                        .isOn("detsim.allowUnsimulated");
     }
 
     private String agent() {

@@ -2,11 +2,11 @@ package dev.detsim.servers.common;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.agent.option.OptionLookup;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -17,8 +17,8 @@ public final class Programs {
 
     /** Returns a system property such as {@code detsim.postgres}, or else its environment variable, or else an empty string. */
     public static String option(String property) {
-        String variable = property.toUpperCase(Locale.ROOT).replace('.', '_');
-        return System.getProperty(property, System.getenv().getOrDefault(variable, "")).strip();
+        String value = OptionLookup.find(System.getProperties(), property);
+        return value != null ? value : OptionLookup.text(System.getenv(), property);
     }
 
     /** Splits a list of paths in the form of the variable {@code PATH}. */

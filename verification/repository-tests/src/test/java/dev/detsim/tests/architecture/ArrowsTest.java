@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 /** Which module may know which. */
 class ArrowsTest {
     private static final String VM = "dev.detsim.core.vm";
+    private static final String OPTIONS = "dev.detsim.agent.option";
     /** The hooks by which continuations run, and HotSpot is read and changed. */
     private static final Set<String> HOT_SPOT =
             Set.of("java.lang.DetsimVirtualThreads", "java.lang.DetsimPatience", "java.lang.DetsimVm");
@@ -38,10 +39,10 @@ class ArrowsTest {
         nothingBut("dev.detsim.agent..", "dev.detsim.agent..");
     }
 
-    /** Of the agent, it uses only the top package, for {@code ClassFileReader}. */
+    /** Of the agent, it uses only {@code ClassFileReader} and the lookup of options. */
     @Test
     void theCoreKnowsOnlyItselfAndTheHooks() {
-        nothingBut("dev.detsim.core..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.core..");
+        nothingBut("dev.detsim.core..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS, "dev.detsim.core..");
     }
 
     @Test
@@ -67,14 +68,14 @@ class ArrowsTest {
 
     @Test
     void theRunnerKnowsTheCoreAndFindsNetworkAndDisksAtRunTime() {
-        nothingBut("dev.detsim.runner..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.core..",
+        nothingBut("dev.detsim.runner..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS, "dev.detsim.core..",
                 "dev.detsim.runner..");
     }
 
     /** Its entry asks that of the agent whether the JVM is too old. */
     @Test
     void theEngineKnowsTheCoreAndFindsNetworkAndDisksAtRunTime() {
-        nothingBut("dev.detsim.junit..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.core..",
+        nothingBut("dev.detsim.junit..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS, "dev.detsim.core..",
                 "dev.detsim.runner..", "dev.detsim.junit..");
     }
 

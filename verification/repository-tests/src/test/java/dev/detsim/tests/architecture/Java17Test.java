@@ -16,7 +16,7 @@ class Java17Test {
                     "dev.detsim.junit.extension", "dev.detsim.runner.command", "dev.detsim.runner.launch",
                     "dev.detsim.runner.json", "dev.detsim.runner.names", "dev.detsim.runner.tuning",
                     "dev.detsim.runner.upgrade",
-                    "dev.detsim.core.access",
+                    "dev.detsim.agent.option", "dev.detsim.core.access",
                     "dev.detsim.core.secret");
     /** The classes whose code for newer JDKs runs only after a check, or only inside a simulation. */
     private static final Set<String> GUARDED =

@@ -5,18 +5,24 @@ import static dev.detsim.tests.verdict.SecretSamples.PROPERTY;
 import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.Simulator;
 import dev.detsim.tests.jvm.ProcessResult;
 import dev.detsim.tests.sharing.SharesJvms;
 import java.io.ByteArrayInputStream;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.InflaterInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -111,6 +117,62 @@ class SecretOutputsTest {
         assertThat(with.status()).isEqualTo(1);
         assertThat(String.join("\n", with.lines())).contains("logs in with ***", "rejected ***")
                 .doesNotContain(CANARY, "stores no secrets");
+    }
+
+    @Test
+    void secretsOfFilesAreMaskedInEachJvmAndTheKeptPlanStillFails(@TempDir Path files) throws Exception {
+        Files.writeString(files.resolve("local.properties"), "billing.token=properties-\\\r\n  " + CANARY + "\r\n");
+        Files.writeString(files.resolve(".env"), "export STRIPE_KEY=\"dotenv-" + CANARY + "\" # live\n");
+        try (var jar = new ZipOutputStream(Files.newOutputStream(files.resolve("settings.jar")))) {
+            jar.putNextEntry(new ZipEntry("application.properties"));
+            jar.write(("db.password=resource-" + CANARY).getBytes(ISO_8859_1));
+        }
+        var build = build("readsFiles").with("explain=10m", "forks=1", "corpus=" + home.resolve("corpus"));
+        var results = Build.runInChildJvm(List.of("-D" + SecretSamples.FILES + "=" + files),
+                List.of(build, build.with("explain=0")));
+
+        assertThat(results.getLast().failures("readsFiles").getFirst().text("check")).isEqualTo("corpus");
+        assertThat(outputs()).doesNotContain(CANARY).contains("lost a login of [***, ***, ***, ***]",
+                "operation log in ***\n", "sessions [***");
+    }
+
+    @Test
+    void aSecretThatWasReadOutsideASimulationIsMasked(@TempDir Path files) throws Exception {
+        Files.writeString(files.resolve("app.yml"), "api:\n  key: stream-" + CANARY);
+        Files.writeString(files.resolve("prod.env"), "TOKEN=channel-" + CANARY);
+        String secrets;
+        try (var stream = new FileInputStream(files.resolve("app.yml").toFile())) {
+            secrets = new String(stream.readAllBytes(), ISO_8859_1).split("key: ", -1)[1] + " "
+                    + Files.readString(files.resolve("prod.env")).split("=", -1)[1];
+        }
+        assertThatThrownBy(() -> Simulator.seed(1).run(_ -> {
+            throw new IllegalStateException("rejected " + secrets);
+        })).hasMessageEndingWith("rejected *** ***");
+    }
+
+    @Test
+    void commandsAndPathsWorkIfSecretsEqualTheirWords() throws Exception {
+        String module = Path.of("").toAbsolutePath().getFileName().toString();
+        var secrets = Map.of("A_PASSWORD", module, "B_PASSWORD", "stockroom", "C_PASSWORD", "SecretSamples",
+                "D_PASSWORD", "detsim-corpus", "E_PASSWORD", "processors", "F_PASSWORD", "100000s");
+        var result = Build.runInChildJvm(List.of(), secrets, List.of(build("stockroom").with("timeLimit=100000s")))
+                .getFirst();
+        var failure = result.failures("stockroom").getFirst();
+
+        assertThat(result.entries("stockroom").getFirst().text("test")).endsWith(".SecretSamples.stockroom");
+        assertThat(result.console()).contains("refused *** at the door", "reproduce: " + failure.text("command"),
+                "Keep as a regression test: " + failure.text("keep"), "Fast replay: " + failure.text("script"));
+        assertThat(failure.text("command") + failure.text("keep")).contains("=100000s").doesNotContain("***");
+        for (String file : List.of("Trace viewer", "Full report")) {
+            assertThat(Path.of(ProcessResult.found(file + ": (\\S+)", result.console()))).exists();
+        }
+        assertThat(run(failure.text("script")).status()).isEqualTo(1);
+
+        // This JVM knows none of these secrets.
+        String plan = result.entries("stockroom").getFirst().objects("findings").getFirst().text("plan");
+        assertThat(plan).contains(": refused *** at the door\n", "\nprocessors ");
+        assertThat(build("stockroom").with("plan=" + Files.writeString(home.resolve("plan.txt"), plan)).run()
+                .expect("stockroom", FAILED).console()).contains("refused stockroom");
     }
 
     private static ProcessResult run(String... command) throws IOException, InterruptedException {

@@ -2,6 +2,7 @@ package dev.detsim.tests.verdict;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.detsim.Sim;
@@ -11,14 +12,23 @@ import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Properties;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Tests that fail while they handle secrets. Every secret contains {@link #CANARY}. */
 @SuppressWarnings("SystemOut")
 class SecretSamples {
     static final String CANARY = "canary";
     static final String PROPERTY = "shop.db.password";
+    /** The system property with the directory of the settings files. */
+    static final String FILES = "shop.files";
 
     private static final class Session {
         private final Map<String, String> sent = new HashMap<>();
@@ -63,6 +73,37 @@ class SecretSamples {
         } finally {
             server.stop(0);
         }
+    }
+
+    /** Each secret comes from another kind of file, and appears without its name. */
+    @Simulation(seeds = 20)
+    void readsFiles(Sim sim) throws Exception {
+        Path home = Path.of(System.getProperty(FILES));
+        var settings = new Properties();
+        try (var file = Files.newBufferedReader(home.resolve("local.properties"));
+                var jar = new URLClassLoader(new URL[] {home.resolve("settings.jar").toUri().toURL()}, null);
+                var resource = jar.getResourceAsStream("application.properties")) {
+            settings.load(file);
+            settings.load(resource);
+        }
+        Path written = Files.writeString(Path.of("/tmp/.env.local"), "API_KEY='written-" + CANARY + "'");
+        var secrets = List.of(settings.getProperty("billing.token"), settings.getProperty("db.password"),
+                Files.readAllLines(home.resolve(".env")).getFirst().split("\"", -1)[1],
+                Files.readString(written).split("'", -1)[1]);
+        var sessions = new ConcurrentHashMap<String, Integer>();
+        Runnable login = () -> secrets.forEach(secret -> sessions.put(secret, sessions.getOrDefault(secret, 0) + 1));
+        var other = new Thread(login, secrets.getFirst());
+        other.start();
+        boolean hasRun = sim.operation("log in " + secrets.getLast(), login::run);
+        other.join();
+        System.out.println("sessions " + sessions.keySet());
+        assertFalse(hasRun && sessions.containsValue(1), "lost a login of " + secrets);
+    }
+
+    /** A secret equals the name of this method. */
+    @Simulation(seeds = 1)
+    void stockroom(Sim sim) {
+        throw new IllegalStateException("refused stockroom at the door");
     }
 
     /** The secrets have no digits and no quotes, so they are a part of the failure's identity. */
