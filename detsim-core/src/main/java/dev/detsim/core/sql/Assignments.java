@@ -1,71 +1,44 @@
 package dev.detsim.core.sql;
 
 import dev.detsim.core.sql.SqlWrite.Repeat;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Decides whether an assignment of an update computes a column from its own old value, as {@code stock = stock - 1} does. */
-final class Assignments {
-    /** A version or a number of attempts may grow with each repeat. */
-    private static final Pattern MAY_GROW = Pattern.compile("version|attempt|tries|retry");
+/**
+ * Decides what a repeat of a statement's assignments does. Only their expressions and types count, and never the name of a column.
+ *
+ * @param inserted the types of the row that an upsert proposes, by column
+ */
+record Assignments(TableReference table, Map<String, ValueType> inserted) {
     private static final Set<String> CLAUSES = Set.of("where", "from", "returning", "order", "limit", "when");
-    private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "^", "||", "not", "div", "xor");
-    /** The functions that are another spelling of an operator. */
-    private static final Set<String> OPERATOR_FUNCTIONS = Set.of("concat", "concat_ws", "array_append", "array_prepend",
-            "array_cat", "json_array_append", "date_add", "date_sub", "adddate", "subdate", "timestampadd");
-    /** The syntax and the functions whose result is one of their arguments. */
-    private static final Set<String> SELECTIONS = Set.of("", "coalesce", "ifnull", "nullif", "if", "greatest", "least",
-            "cast", "row", "when", "then", "else", "case", "and", "or", "in", "not");
-    /** The tokens that end an operand, such as an argument or a side of a comparison. */
-    private static final Set<String> SEPARATORS =
-            Set.of(",", "when", "then", "else", "and", "or", "=", "<", ">", "is");
 
-    private final Set<String> columns;
-    private final TableReference table;
-    private final Deque<Group> enclosing = new ArrayDeque<>();
-    private Group group = new Group("");
-
-    /** An expression in brackets, or a {@code CASE}. It is read operand by operand. */
-    private static final class Group {
-        final String function;
-        boolean usesColumn;
-        Repeat repeat = Repeat.HARMLESS;
-        boolean isCondition;
-        boolean operandUsesColumn;
-        boolean operandHasOperator;
-        Repeat operandRepeat = Repeat.HARMLESS;
-
-        Group(String function) {
-            this.function = function;
-            isCondition = function.equals("case") || function.equals("if");
+    /** Returns the judge for a statement that writes to a table. */
+    static Assignments of(Tokens statement, TableReference table) {
+        Map<String, ValueType> inserted = new HashMap<>(); // never iterated
+        List<Tokens> columns = statement.inside(table.end()).split(",");
+        List<Tokens> values = statement.inside(statement.find("values") + 1).split(",");
+        for (int i = 0; i < Math.min(columns.size(), values.size()); i++) {
+            inserted.put(columns.get(i).get(0).text(), new Expression(values.get(i), Set.of(), table, Map.of()).type());
         }
-
-        void endOperand() {
-            if (operandUsesColumn && !isCondition) {
-                usesColumn = true;
-                repeat = repeat.or(operandHasOperator ? Repeat.HARMFUL : operandRepeat);
-            }
-            operandUsesColumn = false;
-            operandHasOperator = false;
-            operandRepeat = Repeat.HARMLESS;
-        }
-    }
-
-    private Assignments(Set<String> columns, TableReference table) {
-        this.columns = columns;
-        this.table = table;
+        return new Assignments(table, inserted);
     }
 
     /** Returns the worst repeat of the assignments with which some tokens begin. */
-    static Repeat repeatOf(Tokens list, TableReference table) {
-        return list.slice(0, endOf(list)).split(",").stream().map(assignment -> {
+    Repeat repeatOf(Tokens list) {
+        int end = endOf(list);
+        List<Tokens> assignments = list.slice(0, end).split(",");
+        Set<String> guards = assignments.size() > 1 ? comparedIn(list.from(end)) : Set.of();
+        return assignments.stream().map(assignment -> {
             int equals = assignment.find("=");
             Set<String> columns = assignment.slice(0, equals).stream().filter(SqlToken::isName).map(SqlToken::text)
-                    .filter(name -> !MAY_GROW.matcher(name).find()).collect(Collectors.toSet());
-            return new Assignments(columns, table).read(assignment.from(equals + 1));
+                    .collect(Collectors.toSet());
+            Tokens value = assignment.from(equals + 1);
+            return guards.contains(assignment.get(equals - 1).text()) && isSuccessor(value, columns) ? Repeat.HARMLESS
+                    : new Expression(value, columns, table, inserted).repeat();
         }).reduce(Repeat.HARMLESS, Repeat::or);
     }
 
@@ -80,63 +53,23 @@ final class Assignments {
         return list.size();
     }
 
-    private Repeat read(Tokens value) {
-        for (int at = 0; at < value.size(); at++) {
-            SqlToken token = value.get(at);
-            if (token.is("(") && (value.get(at + 1).is("select") || value.get(at - 1).is("values"))) {
-                readSubquery(value.inside(at));
-                at = value.after(at) - 1;
-            } else if (token.is("(") || token.is("[") || token.is("case")) {
-                enclosing.push(group);
-                group = new Group(
-                        token.is("case") ? "case" : value.get(at - 1).isName() ? value.get(at - 1).text() : "");
-            } else if (!enclosing.isEmpty()
-                    && (token.is(")") || token.is("]") || (token.is("end") && group.function.equals("case")))) {
-                endGroup();
-            } else if (token.isIn(SEPARATORS)) {
-                separate(token);
-            } else {
-                group.operandHasOperator |= token.isIn(OPERATORS);
-                group.operandUsesColumn |= isOldValue(value, at);
-            }
-        }
-        group.endOperand();
-        return group.repeat;
+    /**
+     * Returns the names that a {@code WHERE} clause requires to have one value. Such a column that counts up beside other assignments is an
+     * optimistic lock. A retry that reads it again advances it twice, which does no harm if the other assignments do none.
+     */
+    private static Set<String> comparedIn(Tokens clauses) {
+        Tokens condition = clauses.from(clauses.find("where"));
+        return condition.stream().anyMatch(token -> token.is("or")) ? Set.of()
+                : IntStream.range(0, condition.size())
+                        .filter(at -> condition.get(at).isName() && condition.get(at + 1).is("="))
+                        .mapToObj(at -> condition.get(at).text()).collect(Collectors.toSet());
     }
 
-    /** A column such as {@code excluded.stock} belongs to another row. */
-    private boolean isOldValue(Tokens value, int at) {
-        return value.get(at).isName() && columns.contains(value.get(at).text()) && !value.get(at + 1).is(".")
-                && !value.get(at + 1).is("(") && !value.get(at - 1).is("::")
-                && (!value.get(at - 1).is(".") || value.get(at - 2).text().equals(table.alias()));
-    }
-
-    /** MySQL's {@code VALUES(stock)} is like a subquery of another table. */
-    private void readSubquery(Tokens query) {
-        if (query.stream().anyMatch(token -> token.isName() && columns.contains(token.text()))
-                && query.stream().anyMatch(token -> token.isName()
-                        && (token.text().equals(table.simpleName()) || token.text().equals(table.alias())))) {
-            group.repeat = group.repeat.or(Repeat.UNKNOWN);
-        }
-    }
-
-    private void separate(SqlToken separator) {
-        group.endOperand();
-        if (separator.is("when") || separator.is("then") || separator.is(",")) {
-            group.isCondition = separator.is("when");
-        }
-    }
-
-    private void endGroup() {
-        Group inner = group;
-        inner.endOperand();
-        group = enclosing.pop();
-        if (inner.usesColumn) {
-            group.operandUsesColumn = true;
-            group.operandRepeat = group.operandRepeat.or(inner.repeat).or(OPERATOR_FUNCTIONS.contains(inner.function)
-                    ? Repeat.HARMFUL : SELECTIONS.contains(inner.function) ? Repeat.HARMLESS : Repeat.UNKNOWN);
-        } else {
-            group.repeat = group.repeat.or(inner.repeat);
-        }
+    /** Returns whether a value is the column plus one, with or without brackets. */
+    private boolean isSuccessor(Tokens value, Set<String> columns) {
+        Tokens sum = value.get(0).is("(") && value.after(0) == value.size() ? value.inside(0) : value;
+        int plus = sum.afterName(0);
+        return Expression.isColumn(sum, plus - 1, columns, table) && sum.get(plus).is("+")
+                && sum.get(plus + 1).text().equals("1") && sum.size() == plus + 2;
     }
 }

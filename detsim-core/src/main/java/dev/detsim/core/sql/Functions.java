@@ -57,9 +57,12 @@ final class Functions {
                 && !query.get(at - 1).isIn(BEFORE_NO_CALL);
     }
 
+    static boolean isBuiltIn(String name) {
+        return BUILT_IN.contains(name) || BUILT_IN_FAMILY.matcher(name).lookingAt();
+    }
+
     private static boolean isBuiltIn(Tokens query, int at) {
-        String name = query.get(at).text();
-        return (BUILT_IN.contains(name) || BUILT_IN_FAMILY.matcher(name).lookingAt())
+        return isBuiltIn(query.get(at).text())
                 && (!query.get(at - 1).is(".") || SYSTEM_SCHEMAS.contains(query.get(at - 2).text()));
     }
 }

@@ -14,6 +14,7 @@ public final class ParsedSql {
     private static final Set<String> LOCKS = Set.of("update", "share", "no", "key");
 
     private final String source;
+    private final SqlDialect dialect;
     private final Tokens tokens;
     private final List<SqlToken> parameters;
     private final List<SqlCommand> commands = new ArrayList<>();
@@ -21,6 +22,7 @@ public final class ParsedSql {
     /** Parses a text. */
     public ParsedSql(String source, SqlDialect dialect) {
         this.source = source;
+        this.dialect = dialect;
         tokens = Tokens.of(SqlTokenizer.tokenize(source, dialect));
         parameters = tokens.stream().filter(token -> token.type() == SqlToken.Type.PARAMETER).toList();
         for (Tokens command : tokens.split(";")) {
@@ -56,6 +58,17 @@ public final class ParsedSql {
     /** Returns the writes of all commands. */
     public List<SqlWrite> writes() {
         return commands.stream().flatMap(command -> command.writes().stream()).toList();
+    }
+
+    /** Returns whether it has a parameter, and an operator whose meaning depends on the types of its operands. */
+    public boolean dependsOnParameterTypes() {
+        return dialect == SqlDialect.POSTGRESQL && !parameters.isEmpty()
+                && tokens.stream().anyMatch(token -> token.is("||") || token.is("-"));
+    }
+
+    /** Returns the writes of all commands, given a literal for each parameter. */
+    public List<SqlWrite> writesWith(List<String> literals) {
+        return new ParsedSql(with(literals, source.length(), UnaryOperator.identity()), dialect).writes();
     }
 
     /** Returns whether it begins with a query, and has no write. */

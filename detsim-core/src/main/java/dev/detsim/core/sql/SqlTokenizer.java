@@ -13,7 +13,7 @@ final class SqlTokenizer {
     private static final Pattern WORD = Pattern.compile("[\\w$[^\\x00-\\x7f]]++");
     private static final Pattern NUMBERED_PARAMETER = Pattern.compile("\\$\\d{1,5}+");
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$[\\w[^\\x00-\\x7f]]*+\\$");
-    private static final Pattern SYMBOL = Pattern.compile("\\|\\||::|->>?|.", Pattern.DOTALL);
+    private static final Pattern SYMBOL = Pattern.compile("\\|\\||::|[-#]>>?|#-|<<|>>|@>|<@|.", Pattern.DOTALL);
     private static final Pattern POSTGRESQL_LINE_COMMENT = Pattern.compile("--[^\\r\\n]*+");
     private static final Pattern MYSQL_LINE_COMMENT = Pattern.compile("(?:#|--(?!\\S))[^\\n]*+");
     /** The start of a comment whose text MySQL or MariaDB executes. */

@@ -12,7 +12,7 @@ public record SqlWrite(String action, String table, Repeat repeat, boolean isCou
     public enum Repeat {
         /** It leaves the same data. */
         HARMLESS,
-        /** That depends on a function or a subquery. */
+        /** That depends on a function, a subquery or the stored value. */
         UNKNOWN,
         /** It adds rows, or changes a value again. */
         HARMFUL;

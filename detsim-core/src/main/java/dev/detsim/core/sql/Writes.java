@@ -52,10 +52,14 @@ final class Writes {
     private static Repeat repeatOf(Tokens statement, TableReference table) {
         boolean isInsert = statement.get(0).is("insert");
         int[] lists = statement.outerPositions().filter(at -> beginsAssignments(statement, at, isInsert)).toArray();
-        Repeat repeat = isInsert && lists.length == 0 ? Repeat.HARMFUL : Repeat.HARMLESS;
+        if (lists.length == 0) {
+            return isInsert ? Repeat.HARMFUL : Repeat.HARMLESS;
+        }
+        var assignments = Assignments.of(statement, table);
+        Repeat repeat = Repeat.HARMLESS;
         for (int i = 0; i < lists.length; i++) {
             int end = i + 1 < lists.length ? lists[i + 1] : statement.size();
-            repeat = repeat.or(Assignments.repeatOf(statement.slice(lists[i] + 1, end), table));
+            repeat = repeat.or(assignments.repeatOf(statement.slice(lists[i] + 1, end)));
         }
         return repeat;
     }

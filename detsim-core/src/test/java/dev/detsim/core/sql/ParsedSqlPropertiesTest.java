@@ -18,7 +18,7 @@ class ParsedSqlPropertiesTest {
         return Arbitraries
                 .of(("with t as ( ) [ ] , ; . select from into join insert update delete merge set = n + case when"
                         + " then end on duplicate key using xa commit rollback to create function begin ' \" ` \\ $$ $1 ? /* */"
-                        + " /*! -- # \n e 1 é").split(" "))
+                        + " /*! -- # \n e 1 é || - :: values excluded where").split(" "))
                 .list().ofMaxSize(30).map(words -> String.join(" ", words));
     }
 

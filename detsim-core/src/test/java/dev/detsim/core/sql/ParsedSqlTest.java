@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ParsedSqlTest {
     /** Returns the writes of the first command, and what is not understood. */
@@ -93,7 +94,7 @@ class ParsedSqlTest {
             merge into t using u on a when matched and b then update set a = 1 when matched then update set n = t.n + 1 ! HARMFUL
             update t set n = shifted(n)                                                           ! UNKNOWN
             update t set n = (select max(n) + 1 from t)                                           ! UNKNOWN
-            update t set n = 2, version = version + 1 where n = n + 0                             ! HARMLESS
+            update t set n = 2 where n = n + 0                                                    ! HARMLESS
             update t set name = coalesce($1, name), total = price * 2                             ! HARMLESS
             update t set n = greatest(n, $1 + 1)                                                  ! HARMLESS
             update t set n = case when n + 1 > 5 then 5 else n end                                ! HARMLESS
@@ -104,6 +105,72 @@ class ParsedSqlTest {
             """)
     void whatARepeatDoes(String sql, SqlWrite.Repeat expected) {
         assertThat(new ParsedSql(sql, SqlDialect.POSTGRESQL).writes()).map(SqlWrite::repeat).containsExactly(expected);
+    }
+
+    private static SqlWrite.Repeat repeatOf(String sql) {
+        return new ParsedSql(sql, SqlDialect.POSTGRESQL).writes().getFirst().repeat();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"stock", "entries", "countries", "conversions", "tries", "attempts", "retry", "version"})
+    void theNameOfAColumnDecidesNothing(String column) {
+        assertThat(Stream.of("N = N + 1", "a = 1, N = N + 1 where id = $1", "N = N + 1 where N = $1",
+                "a = 1, N = N + 1 where id = 1 or N = $1", "a = 1, N = N - 1 where N = $1",
+                "a = a + 1, N = N + 1 where N = $1").map(rest -> repeatOf("update t set " + rest.replace("N", column))))
+                .containsOnly(SqlWrite.Repeat.HARMFUL);
+        assertThat(Stream.of("a = 1, N = N + 1 where id = 1 and N = $1", "a = $1, N = (t.N + 1) where (t.N = 7)")
+                .map(rest -> repeatOf("update t set " + rest.replace("N", column))))
+                .containsOnly(SqlWrite.Repeat.HARMLESS);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '!', quoteCharacter = '`', textBlock = """
+            n || '{"paused": true}'::jsonb                                    ! UNKNOWN
+            '{"paused": true}' || coalesce(n, '{}')                           ! UNKNOWN
+            n || cast('{"a": [1]}' as pg_catalog.jsonb)                       ! UNKNOWN
+            n || (('{"a": 1}'::varchar)::jsonb)                               ! UNKNOWN
+            n - 'a' || jsonb_build_object('b', now())                         ! UNKNOWN
+            n || 'a=>1'::hstore                                               ! UNKNOWN
+            n || $1                                                           ! UNKNOWN
+            n || other                                                        ! UNKNOWN
+            jsonb_set(n, '{a}', n -> 'a' || '{"b": 1}')                       ! UNKNOWN
+            n #- '{a,0}'                                                      ! UNKNOWN
+            case when 'a' = any(n) then n else n || array['a'] end            ! UNKNOWN
+            array_append(array_remove(n, 'a'), 'a')                           ! UNKNOWN
+            n - 'paused'                                                      ! HARMLESS
+            n - $1::text                                                      ! HARMLESS
+            n - array['a', 'b']                                               ! HARMLESS
+            n & ~4 | 1                                                        ! HARMLESS
+            array(select distinct unnest(n || 1))                             ! HARMLESS
+            n || '["a"]'::jsonb                                               ! HARMFUL
+            n || jsonb_build_array($1)                                        ! HARMFUL
+            coalesce(n, '[]') || '{"a": 1}'::jsonb                            ! HARMFUL
+            n || '{"a": 1}'::text                                             ! HARMFUL
+            n || '{"a", "b"}'                                                 ! HARMFUL
+            n || $1::jsonb[]                                                  ! HARMFUL
+            n || array[$1]                                                    ! HARMFUL
+            n || chr(10) || $1                                                ! HARMFUL
+            case when n is null then $1 else n || ',' || $1 end               ! HARMFUL
+            n || jsonb_build_object('hits', (n ->> 'hits')::int + 1)          ! HARMFUL
+            jsonb_set(n, '{a}', to_jsonb((n #>> '{a}')::int - 1))             ! HARMFUL
+            n - '1 day'                                                       ! HARMFUL
+            n - $1                                                            ! HARMFUL
+            n - (other ->> 'amount')::int                                     ! HARMFUL
+            n - amounts[position]                                             ! HARMFUL
+            (select coalesce(n, 0) + 1)                                       ! HARMFUL
+            n # 1                                                             ! HARMFUL
+            n << 1                                                            ! HARMFUL
+            ~n                                                                ! HARMFUL
+            """)
+    void theTypesDecideWhatAnOperatorDoes(String value, SqlWrite.Repeat expected) {
+        assertThat(repeatOf("update t set n = " + value)).isEqualTo(expected);
+    }
+
+    @Test
+    void anUpsertHasTheTypesOfItsRow() {
+        String upsert = "insert into t (id, n) values (1, %s) on conflict (id) do update set n = t.n || excluded.n";
+        assertThat(repeatOf(upsert.formatted("'a'"))).isEqualTo(SqlWrite.Repeat.HARMFUL);
+        assertThat(repeatOf(upsert.formatted("'{\"a\": 1}'"))).isEqualTo(SqlWrite.Repeat.UNKNOWN);
     }
 
     @Test

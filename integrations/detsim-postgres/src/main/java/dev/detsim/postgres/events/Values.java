@@ -41,7 +41,8 @@ final class Values {
             ByteBuffer value = message.value();
             int type = i < types.length ? types[i] : 0;
             values.add(value == null ? SqlValue.of("null")
-                    : new SqlValue(literal(value.duplicate(), isBinary, type), wholeText(value, isBinary, type)));
+                    : new SqlValue(literal(value.duplicate(), isBinary, type), wholeText(value, isBinary, type),
+                            type == TEXT || type == VARCHAR));
         }
         return values;
     }

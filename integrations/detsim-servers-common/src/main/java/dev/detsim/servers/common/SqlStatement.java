@@ -75,6 +75,13 @@ public class SqlStatement {
         return text.toString();
     }
 
+    /** Returns the writes of a result's command. A statement with parameters has only one command. */
+    List<SqlWrite> writesOf(Result result) {
+        List<SqlWrite> writes = result.command().writes();
+        return writes.isEmpty() || !parsed.dependsOnParameterTypes() ? writes
+                : parsed.writesWith(parameters.stream().map(SqlValue::typedLiteral).toList());
+    }
+
     /** Counts a row, and returns whether it is the first. */
     public boolean countRow() {
         return ++rows == 1;
