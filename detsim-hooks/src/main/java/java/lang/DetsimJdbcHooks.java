@@ -7,8 +7,8 @@ public final class DetsimJdbcHooks {
     private DetsimJdbcHooks() {
     }
 
-    /** Passes a connection that the program has obtained to the world's observer, if there is one. */
-    public static @Nullable Object connected(@Nullable Object connection) {
+    /** Passes a connection that the program has obtained to the world's observer, which can close it and make the call fail. */
+    public static @Nullable Object connected(@Nullable Object connection) throws Exception {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null && connection != null) {
             observer.connected(connection);
@@ -16,7 +16,7 @@ public final class DetsimJdbcHooks {
         return connection;
     }
 
-    /** Called before a call that needs the database, which the observer can make fail. The receiver is null for a static method. */
+    /** Called before a call that changes a batch, or that needs the database. The observer can make the latter fail. */
     public static void calls(@Nullable Object receiver, String method) throws Exception {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null) {

@@ -42,7 +42,7 @@ public abstract class DetsimObserver {
     public abstract void callsJdbc(@Nullable Object receiver, String method) throws Exception;
 
     /** The program has obtained a JDBC connection. */
-    public abstract void connected(Object connection);
+    public abstract void connected(Object connection) throws Exception;
 
     /** The running thread has acquired a lock or some permits. */
     public abstract void acquired(Object synchronizer, String what);

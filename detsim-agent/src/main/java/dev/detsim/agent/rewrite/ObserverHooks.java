@@ -22,9 +22,6 @@ import org.objectweb.asm.tree.VarInsnNode;
 public final class ObserverHooks {
     private static final String HOOKS = "java/lang/DetsimObserverHooks";
     private static final String OBJECT_AND_TEXT = "(Ljava/lang/Object;Ljava/lang/String;)V";
-    /** The methods of JDBC that need the database, and after whose failure a connection stays usable. */
-    private static final Pattern JDBC = Pattern.compile("java/sql/(\\w*Statement\\.execute.*|ResultSet\\.next"
-            + "|Connection\\.(commit|prepare.*|setAutoCommit|setTransactionIsolation)|DriverManager\\.getConnection)|javax/sql/DataSource\\.getConnection");
     private static final Pattern EXCEPTIONS = Pattern.compile(".*(Throwable|Exception|Error)");
 
     private final ClassNode type;
@@ -68,7 +65,6 @@ public final class ObserverHooks {
         if (isObserved && hooks.mayBeCallback()) {
             hooks.beforeReturns(part == Part.TESTS ? "testReturns" : "mainReturns");
         }
-        hooks.beforeJdbcCalls();
         return hooks.code.isChanged();
     }
 
@@ -81,15 +77,6 @@ public final class ObserverHooks {
             }
         }
         return false;
-    }
-
-    private void beforeJdbcCalls() {
-        for (AbstractInsnNode instruction : method.instructions) {
-            if (instruction instanceof MethodInsnNode call && call.owner.contains("/sql/")
-                    && JDBC.matcher(call.owner + "." + call.name).matches()) {
-                beforeCall(call, hook("java/lang/DetsimJdbcHooks", "calls", OBJECT_AND_TEXT), call.name);
-            }
-        }
     }
 
     private void beforeCall(MethodInsnNode call, MethodInsnNode hook, String text) {

@@ -4,6 +4,7 @@ import dev.detsim.agent.rewrite.AccessLevel;
 import dev.detsim.agent.rewrite.ClassSites;
 import dev.detsim.agent.rewrite.Fallbacks;
 import dev.detsim.agent.rewrite.Gap;
+import dev.detsim.agent.rewrite.JdbcHooks;
 import dev.detsim.agent.rewrite.MethodReferences;
 import dev.detsim.agent.rewrite.ObserverHooks;
 import dev.detsim.agent.rewrite.ObserverHooks.Part;
@@ -143,6 +144,7 @@ final class ClassPoints {
             // The hooks must not make a method too large for its points.
             changed |= ObserverHooks.insert(site.node(), method,
                     method.instructions.size() <= LONG ? request.part() : Part.LIBRARY);
+            changed |= JdbcHooks.insert(method, new Subtypes(site)::inheritsThrowingMethod);
         }
         return changed;
     }

@@ -32,6 +32,8 @@ public record SideEffect(Type type, String kind, String resource, int count, Str
         ACKNOWLEDGEMENT,
         /** A consumer has asked for records. */
         POLL,
+        /** A database has answered a commit by discarding its writes, and has reported no error. */
+        SILENT_ROLLBACK,
         /** A statement or a protocol that was not understood. */
         UNKNOWN
     }

@@ -11,11 +11,13 @@ import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.TestLog;
+import java.sql.SQLException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Lists the calls of the main code that can get a fault, also those that a library makes for it. This class only observes, so the run keeps its trace hash. */
@@ -131,6 +133,11 @@ public sealed class CallListing implements Calls, TestLog.Observer permits Error
     Optional<CallError> take(IoCall io, Delegations.Origin origin) {
         calls.list(io.call(), origin, () -> isInBackground(io, origin));
         return Optional.empty();
+    }
+
+    /** Returns the exception for a JDBC call that has got its error. This runs the program's code. */
+    SQLException raise(Supplier<SQLException> cause) {
+        return cause.get();
     }
 
     /** Returns whether a fault in a call could stop background work. A timeout in the background is mostly an idle worker's. */

@@ -2,6 +2,7 @@ package dev.detsim.core.world.handling;
 
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
+import java.sql.Connection;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +76,7 @@ final class CaseObserver extends ProgramObserver {
     }
 
     @Override
-    public void connected(Object connection) {
+    void obtained(Connection connection) {
         run.note(thread -> judge.leaks.resources.connected(connection, thread, run.code.here()));
     }
 

@@ -31,6 +31,7 @@ final class EffectLog {
     // These maps have the latest time for each thread's number, and are never iterated.
     private final Map<Integer, Long> acknowledgements = new HashMap<>();
     private final Map<Integer, Long> polls = new HashMap<>();
+    private final Map<Integer, Long> silentRollbacks = new HashMap<>();
 
     /** An effect, with the thread and the code that have requested it. */
     record Entry(SideEffect effect, Delegations.Origin origin, long nanos) {
@@ -54,6 +55,7 @@ final class EffectLog {
         switch (effect.type()) {
             case ACKNOWLEDGEMENT -> senders.forEach(thread -> acknowledgements.put(thread.number, clock.now()));
             case POLL -> senders.forEach(thread -> polls.put(thread.number, clock.now()));
+            case SILENT_ROLLBACK -> silentRollbacks.put(origin.thread().number, clock.now());
             case UNKNOWN -> addUnknown(entry);
             case TABLE, KEY, RECORD, REQUEST -> {
                 if (origin.step().isEmpty() && origin.stack().isOfMain()) {
@@ -106,6 +108,11 @@ final class EffectLog {
     /** Returns whether a consumer's thread has committed its position since some time. */
     boolean hasAcknowledged(SimThread thread, long sinceNanos) {
         return acknowledgements.getOrDefault(thread.number, -1L) >= sinceNanos;
+    }
+
+    /** Returns whether a thread's commit has discarded its writes without an error since some time. */
+    boolean hasRolledBackSilently(SimThread thread, long sinceNanos) {
+        return silentRollbacks.getOrDefault(thread.number, -1L) >= sinceNanos;
     }
 
     /** Returns the time of a thread's latest poll; empty if it is no consumer. */

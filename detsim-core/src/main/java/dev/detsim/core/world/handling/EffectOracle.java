@@ -89,13 +89,18 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
         return operations().anyMatch(operation -> log.hasAcknowledged(operation.thread, operation.startNanos));
     }
 
-    /** A handler that does more than log may have told the caller, and so may a future that the main code returns. */
+    /**
+     * A handler that does more than log may have told the caller, and so may a future that the main code returns. Code that goes on to commit,
+     * however, takes its earlier writes for stored.
+     */
     private boolean isAcknowledgedToCaller() {
-        if (operations().noneMatch(operation -> operation.hasCaller) || error.hasLeftMainCode()) {
+        if (operations().noneMatch(operation -> operation.hasCaller) || error.hasLeftMainCode() || error.hasThrownLater) {
             return false;
+        } else if (log.hasRolledBackSilently(error.thread, error.nanos)) {
+            return true;
         }
-        return error.absorber().map(handler -> !handler.reacts()).orElseGet(() -> error.isUnnoticed()
-                && error.stack.main().stream().noneMatch(code::returnsFuture));
+        return !error.hasReactedLater && error.absorber().map(handler -> !handler.reacts()).orElseGet(
+                () -> error.isUnnoticed() && error.stack.main().stream().noneMatch(code::returnsFuture));
     }
 
     /** Returns the service's effects after the error that the run without it does not have. */

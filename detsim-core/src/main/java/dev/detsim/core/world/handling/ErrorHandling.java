@@ -1,5 +1,7 @@
 package dev.detsim.core.world.handling;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.Fault;
 import dev.detsim.RunResult;
 import dev.detsim.core.driver.Calls;
@@ -21,11 +23,13 @@ import dev.detsim.core.world.diagnostics.TestLog;
 import dev.detsim.core.world.injection.CallErrors;
 import dev.detsim.core.world.injection.Effects;
 import dev.detsim.core.world.symptoms.SymptomLog;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the search of error handling. It lists the I/O calls of the main code, or injects the plan's error and judges what follows. */
@@ -183,6 +187,11 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     }
 
     @Override
+    SQLException raise(Supplier<SQLException> cause) {
+        return requireNonNull(error).raise(cause);
+    }
+
+    @Override
     public void meetsEnd(Object source) {
         if (error != null && !error.planned.error().isThrown()
                 && observe(thread -> Optional.of(judge.retries.meetsEnd(thread, source, clock.now()))).orElse(false)) {
@@ -223,7 +232,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
         return Optional.of(new EffectSink() {
             @Override
             public Consumer<SideEffect> request() {
-                return Optional.ofNullable(threads.running()).filter(_ -> !isOver)
+                return Optional.ofNullable(threads.running()).filter(thread -> !isOver && !judge.isRaising(thread))
                         .map(thread -> comparison.request(delegations.of(thread, true))).orElse(_ -> {});
             }
 
@@ -279,6 +288,8 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
         if (error != null) {
             note(thread -> judge.caught(thread, thrown));
             program.mayBeBackInTest();
+        } else if (planned.isEmpty()) {
+            note(_ -> judge.later.addUsual(thrown));
         }
     }
 
@@ -296,6 +307,7 @@ public final class ErrorHandling extends CallListing implements SymptomLog.Obser
     @SuppressWarnings("ReferenceEquality")
     public void uncaught(SimThread thread, Throwable thrown, boolean endsThread) {
         judge.crashes.add(thread, thrown);
+        judge.leavesCall(thread, thrown);
         // A future can also fail while the main code is still on the stack. Its task has then not ended.
         if (error != null && error.thread == thread && error.hasCaused(thrown)
                 && (endsThread || code.here().main().isEmpty())) {

@@ -2,12 +2,14 @@ package dev.detsim.core.world.handling;
 
 import dev.detsim.core.driver.Calls;
 import dev.detsim.core.plan.MainCallError;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CauseChain;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +59,12 @@ final class ErrorPath {
     boolean hasReachedCallback;
     /** Whether a server has written to one of its clients since. */
     boolean hasAnsweredClient;
+    /** Whether its call into the main code has ended with another exception, which the run without a fault does not have. */
+    boolean hasThrownLater;
+    /** Whether a handler in that call has done more than log such an exception. */
+    boolean hasReactedLater;
+    /** Whether its thread is making the database raise it. That thread's requests and exceptions are then not the program's. */
+    boolean isRaising;
     boolean isLogged;
     /** Whether the same call has succeeded since. */
     boolean isMadeUp;
@@ -83,6 +92,18 @@ final class ErrorPath {
         subject = io.subject();
         peer = io.peer();
         nanos = clock.now();
+    }
+
+    /** Returns the exception that a driver produces for it, whose message need not name it. Do not call this in real mode. */
+    SQLException raise(Supplier<SQLException> cause) {
+        isRaising = true;
+        try {
+            SQLException raised = cause.get();
+            RealMode.run(() -> replacements.add(raised));
+            return raised;
+        } finally {
+            isRaising = false;
+        }
     }
 
     /** Returns whether its thread is still in the call, and has got no exception from it. */

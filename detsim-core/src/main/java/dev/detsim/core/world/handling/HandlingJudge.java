@@ -39,6 +39,7 @@ final class HandlingJudge {
     final RetryOracle retries;
     final HangOracle hangs;
     final InterruptOracle interrupts;
+    final LaterExceptions later;
 
     private final MainCode code;
     private final Threads threads;
@@ -71,6 +72,7 @@ final class HandlingJudge {
         retries = new RetryOracle(code, tests);
         hangs = new HangOracle(code);
         interrupts = new InterruptOracle(code);
+        later = new LaterExceptions(code, tests, this::isUsual);
     }
 
     /** Returns whether the test shows something without a fault. */
@@ -92,6 +94,7 @@ final class HandlingJudge {
         latest = path;
         test = runningTest;
         crashes.injected();
+        leaks.resources.fails(path);
         if (path.planned.error() == CallError.INTERRUPT) {
             interrupts.interrupted(path.thread);
         }
@@ -100,15 +103,26 @@ final class HandlingJudge {
     /** Notes that a lasting error hits another call. */
     @SuppressWarnings("ReferenceEquality")
     void failsAgain(ErrorPath again) {
+        leaks.resources.fails(again);
         if (error != null && again.thread == error.thread && !error.hasReachedFramework && !error.hasReachedTest) {
             latest = again;
         }
     }
 
+    /** Returns whether a thread is making the database raise the error. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isRaising(SimThread thread) {
+        return error != null && error.isRaising && error.thread == thread;
+    }
+
     /** Notes that a thread enters a handler. */
     void caught(SimThread thread, Throwable thrown) {
+        if (error == null || isRaising(thread)) {
+            return;
+        }
+        later.caught(thread, thrown, error);
         Stream.of(error, latest).filter(Objects::nonNull).distinct().forEach(path -> path.caught(thread, thrown));
-        if (error != null && error.planned.error() == CallError.INTERRUPT && code.here().entry().isEmpty()) {
+        if (error.planned.error() == CallError.INTERRUPT && code.here().entry().isEmpty()) {
             interrupts.got(thrown);
         }
     }
@@ -120,10 +134,18 @@ final class HandlingJudge {
         }
     }
 
+    /** Notes that an exception ends a test, a task or a thread. */
+    void leavesCall(SimThread thread, Throwable thrown) {
+        if (error != null) {
+            later.leaves(thread, thrown, error);
+        }
+    }
+
     /** Notes the failure of a test. */
     void failed(SimThread thread, Throwable failure) {
         crashes.add(thread, failure);
         interrupts.got(failure);
+        leavesCall(thread, failure);
         if (error != null && error.hasCaused(failure)) {
             error.hasReachedTest = true;
         } else if (error != null) {
@@ -157,7 +179,7 @@ final class HandlingJudge {
     /** Describes a run without a fault, given the keys of its frequent calls. */
     void endWithoutFault(Stream<String> frequent) {
         comparison.undecided.forEach(Runnable::run);
-        usual = Stream.of(leaks.keys(), crashes.keys(), frequent, comparison.shapes())
+        usual = Stream.of(leaks.keys(), crashes.keys(), later.keys(), frequent, comparison.shapes())
                 .flatMap(keys -> keys).map(Verdicts::hash).distinct().sorted().toList();
     }
 

@@ -1,18 +1,12 @@
 package dev.detsim.core.world.handling;
 
-import dev.detsim.core.trace.CallError;
-import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
-import java.sql.SQLTransactionRollbackException;
-import java.sql.SQLTransientConnectionException;
-import java.sql.Statement;
 import java.sql.Wrapper;
 import java.util.ArrayList;
 import java.util.List;
 import javax.sql.DataSource;
-import org.jspecify.annotations.Nullable;
 
 /** The JDBC connections that the main code has obtained. A pool can close one in many ways, so each is asked for its state after the test. */
 final class JdbcConnections {
@@ -49,26 +43,9 @@ final class JdbcConnections {
                         && !code.isMain(type.getName())));
     }
 
-    /**
-     * Returns the exception of a call that the database refuses, and leaves the state that JDBC specifies for it. The connection stays usable.
-     * This runs the program's code.
-     */
-    static SQLException fail(@Nullable Object receiver, String method) throws SQLException {
-        String message = CallError.SQL_ERROR.message();
-        if (receiver instanceof Connection connection && method.equals("commit")) {
-            connection.rollback();
-            return new SQLTransactionRollbackException(message, "40001");
-        } else if (receiver instanceof Statement statement && method.endsWith("Batch")) {
-            statement.clearBatch();
-            return new BatchUpdateException(message, "HY000", new int[0]);
-        }
-        return method.equals("getConnection") ? new SQLTransientConnectionException(message, "08001")
-                : new SQLException(message, "HY000");
-    }
-
     /** Adds a connection. Call it in real mode. */
-    Handle add(Object connection) {
-        var handle = new Handle((Connection) connection);
+    Handle add(Connection connection) {
+        var handle = new Handle(connection);
         handles.add(handle);
         return handle;
     }

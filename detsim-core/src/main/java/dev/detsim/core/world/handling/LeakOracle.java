@@ -19,6 +19,8 @@ import java.util.stream.Stream;
  */
 @SuppressWarnings("ReferenceEquality")
 final class LeakOracle {
+    private static final String KEEPS = "keeps ";
+
     final Resources resources;
     final HeldLocks locks;
 
@@ -44,7 +46,17 @@ final class LeakOracle {
 
     /** Returns the keys that describe the end of a run without a fault. */
     Stream<String> keys() {
-        return Stream.concat(resources.keys(left(Optional.empty())), tests.closingKeys());
+        var left = left(Optional.empty());
+        return Stream.of(resources.keys(left), keptKeys(left), tests.closingKeys()).flatMap(keys -> keys);
+    }
+
+    /** Returns a key for each place whose open sockets can all be reached, as those in a pool can. */
+    private Stream<String> keptKeys(List<Resource> left) {
+        var open = left.stream().filter(resource -> resource.kind.isSocket()).toList();
+        var lost = new ArrayList<>(open);
+        lost.removeAll(new Reachability(threads).byCallers(tests.held(), List.of(), open));
+        var losing = lost.stream().map(Resource::key).toList();
+        return open.stream().map(Resource::key).filter(key -> !losing.contains(key)).map(KEEPS::concat);
     }
 
     /** Returns the resources that may be leaks, before it is known which ones can be reached. Those of the failed call come first. */
@@ -67,9 +79,10 @@ final class LeakOracle {
                 && error.testCall.filter(call -> resource.sequence >= call).isPresent();
     }
 
-    /** A test that has ended early may leave no more than usual, because it has opened less. */
+    /** A test that has ended early may leave no more than usual, because it has opened less. A place may also lose a socket that it usually keeps. */
     private boolean isLostWithItsCall(Resource resource, ErrorPath error) {
-        return !resource.kind.isOftenKept() && error.hasLeftMainCode() && !isUsual.test(resource.key());
+        return !resource.kind.isOftenKept() && error.hasLeftMainCode()
+                && (!isUsual.test(resource.key()) || isUsual.test(KEEPS + resource.key()));
     }
 
     /** Finds the leaks, and returns whether a thread is among them. An idle thread of a pool may yet end by itself. */
@@ -86,6 +99,9 @@ final class LeakOracle {
                 resource -> resource.isInTransaction() && isOfFailedCall(resource, error) && error.hasLeftMainCode())
                 .toList());
         abandoned.removeAll(reachability.outsideOfPools(held, abandoned));
+        // A client or a pool may keep a connection for its next request, until the test calls close on its owner.
+        lost.removeAll(reachability.byCallers(held, tests.closed(_ -> false, 0),
+                lost.stream().filter(resource -> resource.kind == Kind.LIBRARY_SOCKET).toList()));
         // A test that leaves some resources in any case has not closed its objects.
         var keptKinds = lost.stream().map(resource -> resource.kind).distinct()
                 .filter(kind -> !kind.isHold() && !kind.isOftenKept() && Resources.usualCount(kind, isUsual) > 0)
@@ -118,7 +134,7 @@ final class LeakOracle {
         return (resource.kind != Kind.THREAD
                 && owners.stream()
                         .anyMatch(owner -> running.stream().anyMatch(now -> OwnStack.isSameMethod(now, owner))))
-                || (resource.kind == Kind.SOCKET && threads.list().stream()
+                || (resource.kind.isSocket() && threads.list().stream()
                         .anyMatch(thread -> thread.awaitsDevice && thread.number > resource.thread.number
                                 && stackOf.apply(thread).hasOnlyMain()
                                 && !stackOf.apply(thread).jdkCall().endsWith("accept")));

@@ -40,6 +40,8 @@ final class OperationTracker {
         final boolean hasCaller;
         /** The step of another operation that has handed over this work, as to an executor. */
         final Optional<Step> parent;
+        /** Whether its thread has been seen outside the call. */
+        boolean hasEnded;
         private @Nullable Step latest;
 
         private Operation(SimThread thread, String entry, long startNanos, boolean hasCaller, Optional<Step> parent) {
@@ -68,13 +70,14 @@ final class OperationTracker {
     /** Notes the stack of a thread, and returns its step; empty if the main code does not make that call. */
     Optional<Step> at(SimThread thread, OwnStack stack) {
         if (stack.entry().isEmpty()) {
-            running.remove(thread.number);
+            end(thread);
         }
         if (!stack.isOfMain()) {
             return Optional.empty();
         }
         Operation operation = running.get(thread.number);
         if (operation == null || !operation.entry.equals(stack.entry())) {
+            end(thread);
             operation = new Operation(thread, stack.entry(), clock.now(),
                     !stack.callers().isEmpty() || servers.get(thread.number),
                     Optional.ofNullable(handedOver.remove(thread.number)).filter(_ -> stack.callers().isEmpty()));
@@ -84,6 +87,13 @@ final class OperationTracker {
             operation.latest = new Step(operation, stack.id(), ++sequence);
         }
         return Optional.of(operation.latest);
+    }
+
+    private void end(SimThread thread) {
+        Operation operation = running.remove(thread.number);
+        if (operation != null) {
+            operation.hasEnded = true;
+        }
     }
 
     /** Notes that the main code sends a request, or hands work to another thread. */
@@ -117,7 +127,7 @@ final class OperationTracker {
             handedOver.remove(woken.number);
             servers.set(woken.number, servers.get(woken.number) || servers.get(waker.number));
         } else if (!running.containsKey(woken.number) || isIdle(code.of(woken))) {
-            running.remove(woken.number);
+            end(woken);
             handedOver.put(woken.number, step.get());
         }
     }
@@ -129,7 +139,7 @@ final class OperationTracker {
             if (other.thread != step.operation.thread) {
                 OwnStack stack = code.of(other.thread);
                 if (stack.entry().isEmpty()) {
-                    running.remove(other.thread.number);
+                    end(other.thread);
                 } else if (stack.isOfMain() && stack.isInLibrary() && !stack.isAtOwnSocket()) {
                     return true;
                 }

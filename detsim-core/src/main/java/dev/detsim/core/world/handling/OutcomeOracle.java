@@ -35,6 +35,7 @@ record OutcomeOracle(MainCode code, ErrorPath error, BooleanSupplier isKept, Ver
 
     private boolean isTold() {
         return error.hasReachedCaller() || error.hasReachedOtherThread || error.hasReachedCallback
+                || (error.hasThrownLater && !error.stack.callers().isEmpty())
                 || (error.isUncaught && !error.isInFuture
                         && !(error.hasEndedThread && error.call == SystemCall.CALLBACK))
                 || isKept.getAsBoolean();

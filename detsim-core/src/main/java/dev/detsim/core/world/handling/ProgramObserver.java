@@ -4,13 +4,16 @@ import dev.detsim.core.driver.Calls.Peer;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
+import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Offers the main code's waits, callbacks and JDBC calls to a listing, and injects the fault that it returns. */
@@ -21,6 +24,7 @@ sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
     private static final long LONGEST_TIMEOUT = TimeUnit.SECONDS.toNanos(120);
 
     private final CallListing listing;
+    private final Batches batches = new Batches();
     /** The calls of each method in the running test. */
     private final Map<String, Integer> callbacks = new HashMap<>(); // never iterated
     /** The methods that have had their maximum, by the hash of their name, which is a constant. They need no real mode. */
@@ -91,8 +95,41 @@ sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
 
     @Override
     public void callsJdbc(@Nullable Object receiver, String method) throws SQLException {
+        if (receiver instanceof Statement statement && method.endsWith("Batch")) {
+            callsBatch(statement, method);
+        } else if (receiver != null) {
+            offerJdbc(method, () -> DatabaseErrors.ofCall(receiver, method));
+        }
+    }
+
+    /** A driver does not send an empty batch, so that cannot fail. */
+    private void callsBatch(Statement statement, String method) throws SQLException {
+        if (method.equals("addBatch")) {
+            listing.note(_ -> batches.addRow(statement));
+            return;
+        }
+        int rows = listing.observe(_ -> Optional.of(batches.take(statement))).orElse(0);
+        if (rows > 0 && !method.equals("clearBatch")) {
+            offerJdbc(method, () -> DatabaseErrors.ofBatch(statement, rows));
+        }
+    }
+
+    /** Only a connection can raise its driver's exception, so {@code getConnection} fails after its work. */
+    @Override
+    public final void connected(Object result) throws SQLException {
+        if (result instanceof Connection connection) {
+            offerJdbc("getConnection", () -> DatabaseErrors.ofConnecting(connection));
+            obtained(connection);
+        }
+    }
+
+    /** Notes a connection that the program gets. */
+    void obtained(Connection connection) {
+    }
+
+    private void offerJdbc(String method, Supplier<SQLException> error) throws SQLException {
         if (listing.errorOf(new IoCall(SystemCall.JDBC, method, Peer.NONE)).isPresent()) {
-            throw JdbcConnections.fail(receiver, method);
+            throw listing.raise(error);
         }
     }
 
@@ -112,10 +149,6 @@ sealed class ProgramObserver extends DetsimObserver permits CaseObserver {
 
     @Override
     public void isTold(Throwable thrown) {
-    }
-
-    @Override
-    public void connected(Object connection) {
     }
 
     @Override

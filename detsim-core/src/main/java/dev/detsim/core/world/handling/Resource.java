@@ -24,11 +24,15 @@ final class Resource {
 
     /** The kinds that are counted separately. */
     enum Kind {
-        FILE, DIRECTORY, SOCKET, CONNECTION, THREAD, TEMPORARY_FILE, LOCK, PERMIT;
+        FILE, DIRECTORY, SOCKET, LIBRARY_SOCKET, CONNECTION, THREAD, TEMPORARY_FILE, LOCK, PERMIT;
 
         /** Returns whether it is acquired and released, so that reaching it is no excuse for keeping it. */
         boolean isHold() {
             return this == LOCK || this == PERMIT;
+        }
+
+        boolean isSocket() {
+            return this == SOCKET || this == LIBRARY_SOCKET;
         }
 
         /** Returns whether programs often keep such a resource on purpose, so that only its place tells whether it should be gone. */
@@ -51,7 +55,7 @@ final class Resource {
         return switch (kind) {
             case FILE, DIRECTORY, SOCKET -> "open ";
             case CONNECTION -> "connect ";
-            case THREAD, TEMPORARY_FILE, LOCK, PERMIT -> kind + " ";
+            case LIBRARY_SOCKET, THREAD, TEMPORARY_FILE, LOCK, PERMIT -> kind + " ";
         } + Location.method(stack.place());
     }
 

@@ -4,6 +4,8 @@ import dev.detsim.core.driver.Calls;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.world.handling.Resource.Kind;
+import java.sql.Connection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,21 +23,41 @@ final class Resources {
     private final Map<Object, Resource> open = new LinkedHashMap<>();
     /** The keys of all threads and temporary files so far. */
     private final Set<String> created = new TreeSet<>();
+    /** The handle of the latest socket that a library has opened in each thread. */
+    private final Map<Integer, Object> latestOfLibrary = new HashMap<>(); // never iterated
     private int sizeAfterPruning;
 
     Resources(TestCalls tests) {
         this.tests = tests;
     }
 
-    /**
-     * Notes that a thread opens a file, a directory or a socket. Native code keeps its descriptors where no field shows them. A driver that
-     * loses its socket in a failed handshake has a bug that the main code cannot fix.
-     */
+    /** Notes that a thread opens a file, a directory or a socket. Native code keeps its descriptors where no field shows them. */
     void opened(Object handle, String what, SimThread thread, OwnStack stack) {
-        if (stack.isOfMain() && !stack.jdkCall().isEmpty()
-                && !(what.equals(Calls.SOCKET) && stack.isInLibrary())) {
-            add(what.equals(Calls.SOCKET) ? Kind.SOCKET : what.equals(Calls.DIRECTORY) ? Kind.DIRECTORY : Kind.FILE,
-                    what, handle, thread, stack);
+        if (stack.isOfMain() && !stack.jdkCall().isEmpty()) {
+            add(switch (what) {
+                case Calls.SOCKET -> stack.isInLibrary() ? Kind.LIBRARY_SOCKET : Kind.SOCKET;
+                case Calls.DIRECTORY -> Kind.DIRECTORY;
+                default -> Kind.FILE;
+            }, what, handle, thread, stack);
+        }
+    }
+
+    /**
+     * Notes that a call fails. If it belongs to the library call that has opened a socket, the main code has not got an open client yet. A library
+     * that loses its socket in a failed handshake has a bug that the main code cannot fix.
+     */
+    void fails(ErrorPath error) {
+        if (error.stack.isInLibrary()) {
+            forgetSocketOfCall(error.thread, error.stack);
+        }
+    }
+
+    private void forgetSocketOfCall(SimThread thread, OwnStack stack) {
+        Object handle = latestOfLibrary.get(thread.number);
+        Resource socket = handle == null ? null : open.get(handle);
+        if (socket != null && socket.stack.own().equals(stack.own())
+                && socket.sequence >= tests.callOf(thread, stack).orElse(0L)) {
+            open.remove(handle);
         }
     }
 
@@ -51,8 +73,9 @@ final class Resources {
         open.remove(handle);
     }
 
-    /** Notes that a thread obtains a JDBC connection. */
-    void connected(Object connection, SimThread thread, OwnStack stack) {
+    /** Notes that a thread obtains a JDBC connection, which stands for its socket from now on. */
+    void connected(Connection connection, SimThread thread, OwnStack stack) {
+        forgetSocketOfCall(thread, stack);
         if (stack.isOfMain() && !JdbcConnections.isInDataSource()) {
             add(Kind.CONNECTION, "JDBC connection", connections.add(connection), thread, stack);
         }
@@ -83,6 +106,8 @@ final class Resources {
         open.put(handle, resource);
         if (kind.isOftenKept()) {
             created.add(resource.key());
+        } else if (kind == Kind.LIBRARY_SOCKET) {
+            latestOfLibrary.put(thread.number, handle);
         }
     }
 

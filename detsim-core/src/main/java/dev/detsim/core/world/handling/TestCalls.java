@@ -162,8 +162,17 @@ final class TestCalls {
     /** Returns the objects that the tests have got or used. What a fake has created for the failed call, such as a connection, is that call's. */
     List<Object> held(ErrorPath error) {
         long call = error.testCall.filter(own -> own > 0).orElse(error.sequence);
-        var results = sites.values().stream().flatMap(site -> site.results.stream())
-                .filter(result -> result.sequence <= call || result.sequence > error.sequence).map(Result::object);
+        return held(result -> result.sequence <= call || result.sequence > error.sequence);
+    }
+
+    /** Returns the objects that the tests have got or used in a run without a fault. */
+    List<Object> held() {
+        return held(_ -> true);
+    }
+
+    private List<Object> held(Predicate<Result> counts) {
+        var results =
+                sites.values().stream().flatMap(site -> site.results.stream()).filter(counts).map(Result::object);
         var latest = sites.values().stream()
                 .flatMap(site -> Stream.concat(Stream.ofNullable(site.receiver), Stream.ofNullable(site.result)));
         return Stream.of(uses().map(Use::receiver), results, latest).flatMap(objects -> objects).toList();

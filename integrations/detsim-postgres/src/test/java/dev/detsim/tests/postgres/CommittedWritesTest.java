@@ -20,6 +20,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -67,6 +68,7 @@ class CommittedWritesTest {
         }
 
         var counts = new TreeMap<String, Integer>();
+        effects.removeIf(effect -> effect.type() == SideEffect.Type.SILENT_ROLLBACK);
         effects.forEach(effect -> counts.merge(effect.kind(), effect.count(), Integer::sum));
         assertThat(counts).hasSizeGreaterThan(2)
                 .hasToString(Sql.run(db, "select '{' || string_agg(kind || '=' || n, ', '"
@@ -80,15 +82,39 @@ class CommittedWritesTest {
             for (String sql : List.of("create table t (id int primary key, n int, version int)",
                     "insert into t values (1, 0, 0)",
                     "insert into t values (1, 0, 0) on conflict (id) do update set n = 1",
-                    "update t set n = 2, version = version + 1", "update t a set n = (a.n - 1)", "select now()",
+                    "update t set n = 2, version = version + 1 where version = 0", "update t set version = version + 1",
+                    "update t a set n = (a.n - 1)", "select now()",
                     "select count(*) from t", "do 'begin end'", "create function f() returns int return 1",
                     "select f()")) {
                 Sql.run(connection, sql);
             }
         }
         assertThat(effects).map(effect -> effect.kind() + " " + effect.traits()).containsExactly("insert into t []",
-                "insert into t [REPEATABLE]", "update t [REPEATABLE]", "update t []", "the statement do []",
+                "insert into t [REPEATABLE]", "update t [REPEATABLE]", "update t []", "update t []",
+                "the statement do []",
                 "the statement select f []");
+    }
+
+    /** The server shows whether a repeat changes the row. */
+    @Simulation(seeds = 1, races = "off")
+    void theTypeOfAParameterDecidesWhatARepeatDoes(Sim sim) throws Exception {
+        Postgres db = Postgres.start(sim, "db");
+        Sql.run(db, "create table t as select '{\"k1\": 1}'::jsonb map, '[]'::jsonb list, ''::text log, 0 n");
+        String object = "{\"a\": \"it's\"}";
+        try (var connection = connectThroughProxy(db)) {
+            for (var update : List.of(Map.entry("map = map || ?::jsonb", object), Map.entry("log = log || ?", object),
+                    Map.entry("list = list || cast(? as jsonb)", "[1]"), Map.entry("map = map - ?", "k1"),
+                    Map.entry("n = n - ?", 1), Map.entry("n = n - ?::int", "1"))) {
+                effects.clear();
+                var rows = new HashSet<String>();
+                for (int i = 0; i < 2; i++) {
+                    Sql.run(connection, "update t set " + update.getKey(), update.getValue());
+                    rows.add(Sql.run(connection, "select t::text from t"));
+                }
+                assertThat(effects.getFirst().traits().contains(SideEffect.Trait.REPEATABLE)).as(update.getKey())
+                        .isEqualTo(rows.size() == 1);
+            }
+        }
     }
 
     @Simulation(seeds = 1, races = "off")

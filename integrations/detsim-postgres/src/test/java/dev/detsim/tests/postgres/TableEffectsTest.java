@@ -6,6 +6,9 @@ import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
 import dev.detsim.postgres.Postgres;
 import dev.detsim.tests.jvm.ErrorSearch;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,6 +28,73 @@ class TableEffectsTest {
         assertThat(reports)
                 .isEqualTo(Map.of("transfers", "", "keepsTheRow", "", "setsAgain", "", "insertsWithAKey", "",
                         "upsertsAtLength", ""));
+    }
+
+    @Test
+    void aHiddenErrorIsAFindingUnlessItsCallReportsALaterOne() {
+        var reports = ErrorSearch.reports(HiddenErrors.class, TablePrograms.class);
+
+        for (String broken : List.of("commitsAfterAFailedQuery", "hidesItsError", "onlyTheNextCallThrows")) {
+            assertThat(reports.remove(broken)).as(broken).contains("the caller gets no error");
+        }
+        assertThat(reports).isEqualTo(Map.of("throwsLater", "", "throwsLaterIntoAHandler", "", "returnsFalse", "",
+                "returnsToASavepoint", ""));
+    }
+
+    static final class HiddenErrors {
+        private static Statement statement(TablePrograms service) throws SQLException {
+            return service.database().getConnection().createStatement();
+        }
+
+        @Simulation
+        void commitsAfterAFailedQuery(Sim sim) throws Exception {
+            var service = Samples.service(sim);
+            service.commitsAfterAFailedQuery(statement(service));
+        }
+
+        @Simulation
+        void returnsToASavepoint(Sim sim) throws Exception {
+            var service = Samples.service(sim);
+            service.returnsToASavepoint(statement(service));
+        }
+
+        @Simulation
+        void hidesItsError(Sim sim) throws Exception {
+            var service = Samples.service(sim);
+            service.hidesItsError(statement(service));
+        }
+
+        @Simulation
+        void onlyTheNextCallThrows(Sim sim) throws Exception {
+            var service = Samples.service(sim);
+            var connection = service.database().getConnection();
+            for (String table : List.of("event", "outbox")) {
+                service.hidesTheErrorOfOneCall(connection, table);
+            }
+        }
+
+        @Simulation
+        void throwsLater(Sim sim) throws Exception {
+            var service = Samples.service(sim);
+            service.insertsAfterAFailedQuery(statement(service));
+        }
+
+        @Simulation
+        void throwsLaterIntoAHandler(Sim sim) throws Exception {
+            var service = Samples.service(sim);
+            var statement = statement(service);
+            try {
+                service.insertsAfterAFailedQuery(statement);
+            } catch (SQLException e) {
+                System.out.println("not placed");
+            }
+        }
+
+        @Simulation
+        void returnsFalse(Sim sim) throws Exception {
+            var service = Samples.service(sim);
+            System.out.println(service.reportsTheLaterError(statement(service)));
+        }
     }
 
     static final class Samples {

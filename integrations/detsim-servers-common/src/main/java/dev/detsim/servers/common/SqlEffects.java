@@ -70,7 +70,7 @@ public final class SqlEffects implements TransactionLog {
         if (command.writes().isEmpty() && found.isEmpty() && result.changedRows() > 0) {
             found.add(unknown(command.verb()));
         }
-        for (SqlWrite write : command.writes()) {
+        for (SqlWrite write : statement.writesOf(result)) {
             var effect = SideEffect.of(SideEffect.Type.TABLE, write.action(), write.table());
             if (!write.isCounted()) {
                 found.add(SideEffect.unknown(effect.kind() + " in a WITH clause"));
@@ -96,6 +96,8 @@ public final class SqlEffects implements TransactionLog {
             case COMMIT -> {
                 if (!isRefused) {
                     commit();
+                } else if (!uncommitted.isEmpty()) {
+                    consumer.accept(SideEffect.of(SideEffect.Type.SILENT_ROLLBACK, "commit", ""));
                 }
                 discard();
             }

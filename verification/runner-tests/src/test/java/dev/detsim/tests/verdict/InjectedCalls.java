@@ -6,11 +6,16 @@ import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.h2.jdbc.JdbcException;
+import org.h2.jdbc.JdbcStatement;
 
 /** The main code of {@link InjectedFaultsTest}. Each method makes one call, and returns its result or its exception as text. */
 final class InjectedCalls {
@@ -55,6 +60,39 @@ final class InjectedCalls {
             return "committed";
         } catch (SQLException e) {
             return e.getSQLState();
+        }
+    }
+
+    /** Uses the driver's own class. */
+    static String insert(JdbcStatement statement, int cents, int rows) {
+        try {
+            if (rows == 1) {
+                return String.valueOf(statement.executeUpdate("insert into entries values (" + cents + ")"));
+            }
+            for (int row = 0; row < rows; row++) {
+                statement.addBatch("insert into entries values (" + cents + ")");
+            }
+            return Arrays.toString(statement.executeLargeBatch());
+        } catch (BatchUpdateException e) {
+            return e.getClass().getName() + Arrays.toString(e.getUpdateCounts());
+        } catch (SQLException e) {
+            return e instanceof JdbcException ? "an exception of H2" : e.toString();
+        }
+    }
+
+    /** A source whose {@code getConnection} declares no exception. */
+    interface SteadySource extends DataSource {
+        @Override
+        Connection getConnection();
+    }
+
+    static String connectAndCommit(SteadySource source) {
+        Connection connection = source.getConnection();
+        try {
+            connection.commit();
+            return "committed";
+        } catch (SQLException e) {
+            return e.getClass().getName();
         }
     }
 

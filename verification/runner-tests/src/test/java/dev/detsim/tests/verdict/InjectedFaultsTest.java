@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -25,9 +26,11 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.h2.jdbc.JdbcStatement;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each injected fault gives the main code what the real event gives it on a plain JVM. */
@@ -146,6 +149,39 @@ class InjectedFaultsTest {
                 return List.of(InjectedCalls.commit(connection), sql.executeQuery("select * from entries").next());
             }
         })).isEqualTo(List.of("40001", false));
+    }
+
+    /** Returns the result of an insert that gets the fault, then that of one with a real error, and the number of rows that are committed. */
+    private static List<String> insertTwice(int rows, int laterRows) throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:");
+                var sql = (JdbcStatement) connection.createStatement()) {
+            sql.execute("create table entries (cents int check cents > 0)");
+            connection.setAutoCommit(false);
+            sql.execute("insert into entries values (1)");
+            var results = List.of(InjectedCalls.insert(sql, 1, rows), InjectedCalls.insert(sql, -1, laterRows));
+            connection.commit();
+            return List.of(results.get(0), results.get(1), String.valueOf(sql.executeUpdate("delete from entries")));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"1 | an exception of H2", "3 | org.h2.jdbc.JdbcBatchUpdateException[-3, -3, -3]"})
+    void aFailedStatementOfH2LeavesItsTransactionUsable(int rows, String thrown) {
+        assertThat(injecting("jdbc", "insert", "SQL_ERROR", () -> insertTwice(rows, rows)))
+                .containsExactly(thrown, thrown, "1");
+    }
+
+    @Test
+    void anEmptyBatchCannotFail() {
+        assertThat(injecting("jdbc", "insert", "SQL_ERROR", () -> insertTwice(0, 1))).startsWith("[]");
+    }
+
+    @Test
+    void aMethodWithoutAThrowsClauseCannotFailAndAMockGetsAnExceptionOfJdbc() {
+        var connection = ServiceSamples.proxy(Connection.class, (_, _, _) -> null);
+        var source = ServiceSamples.proxy(InjectedCalls.SteadySource.class, (_, _, _) -> connection);
+        assertThat(injecting("jdbc", "connectAndCommit", "SQL_ERROR", () -> InjectedCalls.connectAndCommit(source)))
+                .isEqualTo("java.sql.SQLTransactionRollbackException");
     }
 
     /** This also runs the hooks that only observe. */
