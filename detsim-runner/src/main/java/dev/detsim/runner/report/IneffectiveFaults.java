@@ -72,9 +72,9 @@ public final class IneffectiveFaults {
         return calls.stream().filter(call -> !counted.contains(ScriptedCounters.MET + call));
     }
 
-    /** In a short sweep, a fault may miss its traffic by chance. Such a sweep fails only if every call has shown another reason. */
+    /** In a few of a test's seeds, a fault may miss its traffic by chance. Such a sweep fails only if every call has shown another reason. */
     private static boolean callFails(Tally tally, String call) {
-        return (tally.seeds() >= LEAST && total(tally, ScriptedCounters.CALLS + call) >= LEAST)
+        return tally.isWhole() || (tally.seeds() >= LEAST && total(tally, ScriptedCounters.CALLS + call) >= LEAST)
                 || futility(tally, call).isPresent();
     }
 

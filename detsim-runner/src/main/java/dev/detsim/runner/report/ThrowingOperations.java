@@ -10,7 +10,7 @@ import java.util.TreeMap;
 
 /**
  * Finds the operations of an {@code ObjectWorkload} that have thrown in every call of a sweep. An operation that can never return fails its
- * seed, so these need a state that the seeds have not reached. A short sweep may miss that state by chance, and only gets a warning.
+ * seed, so these need a state that the seeds have not reached. A sweep of only a few of the test's seeds may miss that state by chance, and only gets a warning.
  */
 public final class ThrowingOperations {
     /** Minimum number of seeds, and of calls of the operation, that fails a sweep. */
@@ -24,14 +24,14 @@ public final class ThrowingOperations {
         var names = failing(tally);
         return names.isEmpty() ? Optional.empty() : Optional.of("""
                 nothing checked: every call of the operations %s threw an exception in %s. Expected each operation to return at \
-                least once in a sweep of %d seeds or more. Prepare the object and its model, or raise Workload.operations, so that \
-                the calls reach the state that they need.""".formatted(names, Figures.count(tally.seeds(), "seed"), LEAST));
+                least once. Prepare the object and its model, or raise Workload.operations, so that \
+                the calls reach the state that they need.""".formatted(names, Figures.count(tally.seeds(), "seed")));
     }
 
     /** Returns the operations for which the sweep fails. */
     static List<String> failing(Tally tally) {
-        return tally.seeds() < LEAST ? List.of() : calls(tally).entrySet().stream()
-                .filter(operation -> operation.getValue() >= LEAST).map(Map.Entry::getKey).toList();
+        return calls(tally).entrySet().stream()
+                .filter(operation -> (tally.isWhole() || tally.seeds() >= LEAST) && operation.getValue() >= LEAST).map(Map.Entry::getKey).toList();
     }
 
     /** Returns whether some operation has only thrown so far. */

@@ -6,6 +6,7 @@ import dev.detsim.runner.coverage.Coverage;
 import dev.detsim.runner.coverage.StopReason;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.executor.SeedRules;
+import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.IneffectiveFaults;
 import dev.detsim.runner.report.NeverHeld;
@@ -96,6 +97,9 @@ public final class SeedSearch implements Search {
                             && needsMoreSeeds(soFar, runs.record(), planned)));
             if (result.passed()) {
                 NeverHeld.expect(result.tally(), trial.subject().type(), UnreachedConditions.due(runs.record()));
+                if (result.tally().seeds() >= planned && hasDeclaredSeeds(trial)) {
+                    result.tally().markWhole();
+                }
             }
             swept = Optional.of(new Swept(trial, result));
             if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
@@ -106,6 +110,11 @@ public final class SeedSearch implements Search {
             }
             return coverage(runs, trial, result).leavingOut(Summary.leftOut(result));
         }
+    }
+
+    private static boolean hasDeclaredSeeds(Trial trial) {
+        var mode = trial.settings().mode();
+        return (mode instanceof Mode.Sweep || mode instanceof Mode.Merge) && trial.settings().overrides().seeds().isEmpty();
     }
 
     private static Coverage coverage(Runs runs, Trial trial, SweepResult result) {

@@ -15,6 +15,7 @@ public final class Tally {
     private final SortedMap<String, Spread> counters = new TreeMap<>();
     private final Map<String, RunResult> tests = new LinkedHashMap<>();
     private final Set<String> countedElsewhere = new HashSet<>();
+    private boolean isWhole;
     private final Set<Integer> reachedSites = new HashSet<>();
     private final Set<Integer> delayedSites = new HashSet<>();
     private final SortedMap<String, Outcomes> strategies = new TreeMap<>();
@@ -134,6 +135,16 @@ public final class Tally {
     /** If the subject consists of several tests, the run that counts for each, as the test saw it: the first that failed it. */
     public Map<String, RunResult> tests() {
         return Collections.unmodifiableMap(tests);
+    }
+
+    /** Notes that it has all the seeds that its test declares, so that what none of them has done is never tested. */
+    public void markWhole() {
+        isWhole = true;
+    }
+
+    /** Returns whether {@link #markWhole} was called. */
+    public boolean isWhole() {
+        return isWhole;
     }
 
     /** Notes the counters that were positive in other runs of the same test, such as those of a search. */

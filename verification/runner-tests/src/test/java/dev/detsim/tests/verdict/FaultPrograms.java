@@ -116,7 +116,7 @@ final class FaultPrograms {
     static void knock(int port) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
-            channel.connect(new InetSocketAddress("localhost", port));
+            channel.connect(new InetSocketAddress("stub", port));
         } catch (IOException e) {
             channel.close();
             throw e;

@@ -2,6 +2,8 @@ package dev.detsim.tests.verdict;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.detsim.Sim;
+import dev.detsim.junit.Simulation;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.ServerSocket;
@@ -88,8 +90,9 @@ final class FaultSamples {
         FaultPrograms.upload(server(), 100);
     }
 
-    @Test
-    void leaksAfterALookup() throws IOException {
+    @Simulation
+    void leaksAfterALookup(Sim sim) throws IOException {
+        sim.network().names().set("stub", "127.0.0.1");
         FaultPrograms.knock(server());
     }
 

@@ -31,6 +31,11 @@ class ScriptedFaultSweepTest {
             holdNumbers(sim, "server", "word");
         }
 
+        @Simulation(seeds = 3)
+        void neverSelectsInFewSeeds(Sim sim) throws InterruptedException {
+            holdNumbers(sim, "server", "word");
+        }
+
         @Simulation(seeds = 50)
         void sometimesSelects(Sim sim) throws InterruptedException {
             holdNumbers(sim, "server", ThreadLocalRandom.current().nextInt(4) == 0 ? (Object) 1 : "word");
@@ -50,6 +55,12 @@ class ScriptedFaultSweepTest {
     void aFaultThatMeetsNoTrafficInAnySeedFailsTheTest() throws Exception {
         assertThat(run("neverSelects").expectStatus(1).output()).contains(
                 "faults that the test asks for met no traffic in 50 seeds: [hold at ScriptedFaultSweepTest.java:");
+    }
+
+    @Test
+    void soDoesOneInATestWithFewSeedsUnlessOnlySomeOfThemRun() throws Exception {
+        assertThat(run("neverSelectsInFewSeeds").expectStatus(1).output()).contains("met no traffic in 3 seeds");
+        Build.of(home, Samples.class, "neverSelectsInFewSeeds").with("seeds=2").run().expectStatus(0);
     }
 
     @Test

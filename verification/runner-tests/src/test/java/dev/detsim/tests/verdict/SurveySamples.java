@@ -187,9 +187,9 @@ final class SurveySamples {
 
         @Test
         void listsOneFile() throws IOException {
-            Path directory = Files.createDirectory(Path.of("/tmp/detsim-survey-sample"));
-            Files.createFile(directory.resolve("a"));
-            assertEquals("a", directory.toFile().list()[0]);
+            var directory = new File("/tmp/detsim-survey-listed");
+            assertTrue(directory.mkdir() && new File(directory, "a").createNewFile());
+            assertEquals("a", directory.list()[0]);
         }
 
         @Test
