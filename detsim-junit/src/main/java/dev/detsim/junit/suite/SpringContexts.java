@@ -4,42 +4,62 @@ import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.sweep.SharingSubject;
-import java.lang.annotation.Annotation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import org.junit.platform.commons.support.AnnotationSupport;
+import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /**
  * Finds the test classes that share a Spring context in the plain build. Those are the classes with an equal {@code MergedContextConfiguration},
- * which is the key of Spring's cache. This class uses reflection, because detsim does not depend on Spring.
+ * which is the key of Spring's cache. A class has several keys if it has nested classes or a hierarchy of contexts. This class uses
+ * reflection, because detsim does not depend on Spring.
  */
 final class SpringContexts {
-    private static final String PACKAGE = "org.springframework.test.context.";
-    private static final List<String> ANNOTATIONS =
-            List.of("BootstrapWith", "ContextConfiguration", "ContextHierarchy");
-
     private SpringContexts() {
     }
 
     /** Returns the groups of two or more, each in the order of these classes. */
     static List<List<SharingSubject>> groups(List<SuiteClass> classes) {
-        var users = classes.stream().filter(suite -> usesSpring(suite.type())).toList();
-        var byKey = new LinkedHashMap<Object, List<SharingSubject>>();
+        var users = new LinkedHashMap<SuiteClass, List<Class<?>>>();
+        classes.stream().filter(suite -> load("TestContext", suite.type()).isPresent())
+                .forEach(suite -> users.put(suite, SpringClasses.in(suite.type())));
+        users.values().removeIf(List::isEmpty);
+        var links = new HashMap<SuiteClass, SuiteClass>();
         // In a world, Spring and the project's own resolvers leave no static state behind.
         boolean isKnown = users.size() > 1 && Worlds.run(RunOptions.of(0).shown(Printing.NOTHING), sim -> {
             sim.allowUncaught(Throwable.class);
-            users.forEach(suite -> keyOf(suite.type()).ifPresent(key -> byKey
-                    .computeIfAbsent(List.of(suite.unit().engine(), key), _ -> new ArrayList<>()).add(suite)));
+            join(users, links);
         }).passed();
-        return isKnown ? byKey.values().stream().filter(group -> group.size() > 1).toList() : List.of();
+        var groups = new LinkedHashMap<SuiteClass, List<SharingSubject>>();
+        users.keySet().forEach(suite -> groups.computeIfAbsent(rootOf(suite, links), _ -> new ArrayList<>()).add(suite));
+        return isKnown ? groups.values().stream().filter(group -> group.size() > 1).toList() : List.of();
     }
 
-    private static boolean usesSpring(Class<?> type) {
-        return ANNOTATIONS.stream().flatMap(name -> load(name, type).stream()).anyMatch(
-                annotation -> AnnotationSupport.isAnnotated(type, annotation.asSubclass(Annotation.class)));
+    /** Links each class to the first class that has had one of its keys, as in a union-find structure. */
+    private static void join(Map<SuiteClass, List<Class<?>>> users, Map<SuiteClass, SuiteClass> links) {
+        var firstByKey = new HashMap<Object, SuiteClass>();
+        users.forEach((suite, types) -> types.stream().flatMap(SpringContexts::keysOf).forEach(key -> {
+            var first = rootOf(firstByKey.computeIfAbsent(List.of(suite.unit().engine(), key), _ -> suite), links);
+            var own = rootOf(suite, links);
+            if (!own.equals(first)) {
+                links.put(own, first);
+            }
+        }));
+    }
+
+    private static SuiteClass rootOf(SuiteClass suite, Map<SuiteClass, SuiteClass> links) {
+        return links.containsKey(suite) ? rootOf(links.get(suite), links) : suite;
+    }
+
+    /** Returns the key of a class's context, and those of its parent contexts. */
+    private static Stream<Object> keysOf(Class<?> type) {
+        return Stream.iterate(keyOf(type).orElse(null), Objects::nonNull, key -> ReflectionSupport
+                .invokeMethod(ReflectionSupport.findMethod(key.getClass(), "getParent").orElseThrow(), key));
     }
 
     /** Returns empty for a class whose configuration is broken. It then fails alone, with Spring's own message. */
@@ -61,6 +81,6 @@ final class SpringContexts {
     }
 
     private static Optional<Class<?>> load(String name, Class<?> test) {
-        return ReflectionSupport.tryToLoadClass(PACKAGE + name, test.getClassLoader()).toOptional();
+        return ReflectionSupport.tryToLoadClass(SpringClasses.PACKAGE + name, test.getClassLoader()).toOptional();
     }
 }
