@@ -21,9 +21,9 @@ import org.junit.platform.engine.support.descriptor.MethodSource;
  * @param reported what was reported through Jupiter's {@code TestReporter} while it ran, and none of its children
  */
 record About(Names names, TestDescriptor.Type type, Optional<TestSource> source, Optional<String> skipped,
-        boolean alone, List<Reported> reported) {
+        boolean alone, List<Published> reported) {
     /** Returns a copy with more report entries. */
-    About reporting(Stream<Reported> more) {
+    About reporting(Stream<? extends Published> more) {
         return new About(names, type, source, skipped, alone, Stream.concat(reported.stream(), more).toList());
     }
 
@@ -46,13 +46,20 @@ record About(Names names, TestDescriptor.Type type, Optional<TestSource> source,
     record Names(String display, String legacy) {
     }
 
-    /**
-     * An entry for reports.
-     *
-     * @param test   the unique id of what reports it, which may be a container of what runs
-     * @param values its keys and values
-     * @param after  how many children of what runs had ended before
-     */
-    record Reported(String test, Map<String, String> values, int after) {
+    /** Something that a test or container has published for reports. */
+    sealed interface Published {
+        /** Returns the unique id of what reports it, which may be a container of what runs. */
+        String test();
+
+        /** Returns how many children of what runs had ended before. */
+        int after();
+    }
+
+    /** An entry with keys and values. */
+    record Reported(String test, Map<String, String> values, int after) implements Published {
+    }
+
+    /** A file or directory. */
+    record Attached(String test, Attachment attachment, int after) implements Published {
     }
 }

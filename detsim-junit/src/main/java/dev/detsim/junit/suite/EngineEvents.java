@@ -1,6 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.junit.engine.ReportedTimes;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import org.junit.platform.engine.EngineExecutionListener;
+import org.junit.platform.engine.ExecutionRequest;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
@@ -21,6 +23,7 @@ import org.junit.platform.engine.reporting.ReportEntry;
  * open in between, so the launcher sees it start and finish once. A failure from either side is kept.
  */
 final class EngineEvents implements UnitEvents {
+    private final ExecutionRequest request;
     private final EngineExecutionListener launcher;
     private final SequencedMap<UniqueId, Open> open = new LinkedHashMap<>();
     private final List<TestDescriptor> unannounced = new ArrayList<>();
@@ -32,8 +35,9 @@ final class EngineEvents implements UnitEvents {
     private record Open(TestDescriptor node, TestExecutionResult result) {
     }
 
-    EngineEvents(EngineExecutionListener launcher) {
-        this.launcher = launcher;
+    EngineEvents(ExecutionRequest request) {
+        this.request = request;
+        this.launcher = request.getEngineExecutionListener();
     }
 
     @Override
@@ -90,6 +94,16 @@ final class EngineEvents implements UnitEvents {
     @Override
     public void fileEntryPublished(TestDescriptor node, FileEntry file) {
         launcher.fileEntryPublished(node, file);
+    }
+
+    /** As in a plain run, a test fails if its file cannot be written. */
+    @Override
+    public void attach(TestDescriptor node, Attachment attachment) {
+        try {
+            launcher.fileEntryPublished(node, attachment.write(request, node));
+        } catch (IOException | RuntimeException e) {
+            add(node, TestExecutionResult.failed(e));
+        }
     }
 
     @Override

@@ -59,7 +59,7 @@ final class EngineRun {
     }
 
     void execute(ExecutionRequest request) {
-        var events = new EngineEvents(request.getEngineExecutionListener());
+        var events = new EngineEvents(request);
         try {
             BooleanSupplier isCanceled = () -> CAN_CANCEL && request.getCancellationToken().isCancellationRequested();
             var remaining = new LinkedHashSet<>(suites.remote().map(daemon -> daemon.simulate(root, events, isCanceled))

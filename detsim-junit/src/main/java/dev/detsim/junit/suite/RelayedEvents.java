@@ -55,6 +55,11 @@ final class RelayedEvents implements UnitEvents, AutoCloseable {
     }
 
     @Override
+    public void attach(TestDescriptor node, Attachment attachment) {
+        pending.add(new SuiteMessage.Attached(id(node), attachment));
+    }
+
+    @Override
     public Map<String, Result> runPlainly(SuiteClass tests) {
         var answer = (SuiteMessage.PlainResults) SuiteMessage
                 .decode(client.apply(new SuiteMessage.RunPlainly(tests).encode()));

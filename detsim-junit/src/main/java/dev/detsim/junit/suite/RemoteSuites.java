@@ -125,6 +125,7 @@ final class RemoteSuites {
             case SuiteMessage.Skipped skipped -> events.executionSkipped(node, skipped.reason());
             case SuiteMessage.Published published ->
                 events.reportingEntryPublished(node, ReportEntry.from(published.values()));
+            case SuiteMessage.Attached attached -> events.attach(node, attached.attachment());
             case SuiteMessage.Registered(String _, MirroredNode copy) -> {
                 var test = new DynamicNode(UniqueId.parse(copy.id()), copy.about(), node);
                 nodes.put(copy.id(), test);

@@ -88,12 +88,18 @@ record ResultReporter(ClassResults results, UnitEvents events, Predicate<TestDes
         return test;
     }
 
-    /** Publishes the report entries that came after a certain number of the node's children. */
+    /** Publishes the report entries and files that came after a certain number of the node's children. */
     private void publish(TestDescriptor node, IntPredicate isDue) {
         results.of(node.getUniqueId()).stream().flatMap(result -> result.about().reported().stream())
-                .filter(entry -> isDue.test(entry.after())).forEach(entry -> events
-                        .reportingEntryPublished(ancestor(node, entry.test()).orElse(node),
-                                ReportEntry.from(entry.values())));
+                .filter(entry -> isDue.test(entry.after()))
+                .forEach(entry -> publish(entry, ancestor(node, entry.test()).orElse(node)));
+    }
+
+    private void publish(About.Published published, TestDescriptor node) {
+        switch (published) {
+            case About.Reported entry -> events.reportingEntryPublished(node, ReportEntry.from(entry.values()));
+            case About.Attached file -> events.attach(node, file.attachment());
+        }
     }
 
     private static Optional<TestDescriptor> ancestor(TestDescriptor node, String id) {

@@ -78,6 +78,9 @@ sealed interface SuiteMessage {
     record Published(String node, Map<String, String> values) implements Event {
     }
 
+    record Attached(String node, Attachment attachment) implements Event {
+    }
+
     /** A {@link TestExecutionResult}. */
     record Outcome(TestExecutionResult.Status status, Optional<RelayedThrowable> thrown) {
         static Outcome of(TestExecutionResult result) {

@@ -7,9 +7,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.TestExecutionResult.Status;
+import org.junit.platform.engine.reporting.FileEntry;
 import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -27,7 +29,7 @@ final class TestRecorder implements TestExecutionListener {
     /** A test or container that has begun. */
     private static final class Running {
         private final TestIdentifier test;
-        private final List<About.Reported> reported = new ArrayList<>();
+        private final List<About.Published> reported = new ArrayList<>();
         private int childrenEnded;
 
         Running(TestIdentifier test) {
@@ -125,10 +127,18 @@ final class TestRecorder implements TestExecutionListener {
     }
 
     @Override
-    public synchronized void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
-        Optional.ofNullable(running.peek()).ifPresent(
-                now -> now.reported
-                        .add(new About.Reported(test.getUniqueId(), entry.getKeyValuePairs(), now.childrenEnded)));
+    public void reportingEntryPublished(TestIdentifier test, ReportEntry entry) {
+        publish(after -> new About.Reported(test.getUniqueId(), entry.getKeyValuePairs(), after));
+    }
+
+    @Override
+    public void fileEntryPublished(TestIdentifier test, FileEntry file) {
+        var attachment = Attachment.of(file);
+        publish(after -> new About.Attached(test.getUniqueId(), attachment, after));
+    }
+
+    private synchronized void publish(IntFunction<About.Published> afterChildren) {
+        Optional.ofNullable(running.peek()).ifPresent(now -> now.reported.add(afterChildren.apply(now.childrenEnded)));
     }
 
     /** Jupiter reports the start and end of the method itself, through {@code WorldExtension}. */

@@ -14,6 +14,9 @@ interface UnitEvents extends EngineExecutionListener {
     /** Adds to the result of a node that has started, without finishing it. */
     void add(TestDescriptor node, TestExecutionResult result);
 
+    /** Writes a file or directory of a node that has started, and publishes it. */
+    void attach(TestDescriptor node, Attachment attachment);
+
     /** Runs tests without simulation in the test JVM, and returns their results by ID. */
     Map<String, Result> runPlainly(SuiteClass tests);
 }
