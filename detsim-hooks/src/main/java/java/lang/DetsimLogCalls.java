@@ -37,7 +37,7 @@ public final class DetsimLogCalls {
     DetsimLogCalls() {
     }
 
-    /** Called at the start of a public method of a logger. */
+    /** Called at the start of a public method of a logger or a logging API. */
     public static void enter() {
         DetsimContinuation thread = metered();
         if (thread != null && thread.logCalls.depth++ == 0) {
@@ -109,6 +109,19 @@ public final class DetsimLogCalls {
         if (thread != null && !isCalledByLibrary()) {
             thread.world.streams.logsAreRead();
         }
+    }
+
+    /** Called with each appender, handler or file that a logger gets, also from its configuration. */
+    public static void addsDestination(@Nullable Object destination) {
+        if (destination != null && metered() != null) {
+            DetsimLogging.current().loggedObjects().addDestination(destination);
+        }
+    }
+
+    /** Returns the text that replaces {@code Object.toString}, or null if that method should run. */
+    static @Nullable String describe(Object object) {
+        DetsimContinuation thread = metered();
+        return thread != null && thread.isInFreeCall ? DetsimLogging.current().loggedObjects().describe(object) : null;
     }
 
     private static boolean isCalledByLibrary() {

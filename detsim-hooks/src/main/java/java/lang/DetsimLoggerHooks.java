@@ -44,6 +44,11 @@ public final class DetsimLoggerHooks {
         return DetsimOutputHooks.consoleErr(real);
     }
 
+    /** Entry of {@code Object.toString}. Returns null unless a logger prints the object without its identity hash code. */
+    public static String describe(Object object) {
+        return DetsimLogCalls.describe(object);
+    }
+
     /** Returns false, because a world does not log the JDK's security events. */
     public static boolean isLoggingSecurity() {
         return false;

@@ -33,6 +33,7 @@ public final class DetsimLogging {
     private final List<WeakReference<Object>> capturing = new ArrayList<>();
     /** The levels that code has set, by logger name: an identity hash drawn in real mode would differ between runs. */
     private final Map<Object, Object> levels = new HashMap<>();
+    private @Nullable DetsimLoggedObjects loggedObjects;
 
     /** Creates the state of the process that has these static fields; {@code body} is null for the test body itself. */
     public DetsimLogging(DetsimHolderTable statics, @Nullable DetsimLogging body) {
@@ -49,6 +50,19 @@ public final class DetsimLogging {
         }
         DetsimLogging own = carrier.home.process().logging;
         return own.statics == table ? own : own.body;
+    }
+
+    /** Returns the objects that the processes of this instance's world have logged. */
+    DetsimLoggedObjects loggedObjects() {
+        DetsimMode.enterReal();
+        try {
+            if (body.loggedObjects == null) {
+                body.loggedObjects = new DetsimLoggedObjects();
+            }
+            return body.loggedObjects;
+        } finally {
+            DetsimMode.exitReal();
+        }
     }
 
     /** Returns whether a logger belongs to this instance, and not to another process or a private {@code LoggerContext}. */

@@ -92,13 +92,18 @@ final class HookCode {
         wrap(type, enter, exit, (method.access & Opcodes.ACC_STATIC) == 0);
     }
 
-    /** Code that does not use {@code this} can also wrap handlers whose frames have no variables. */
+    /**
+     * Code that does not use {@code this} can also wrap handlers whose frames have no variables. In a constructor, the start is after the
+     * call of the other constructor, which no such handler may cover.
+     */
     void wrap(ClassNode type, AbstractInsnNode[] enter, Supplier<AbstractInsnNode[]> exit, boolean usesThis) {
         beforeReturns(exit);
         LabelNode begin = new LabelNode();
         LabelNode handler = new LabelNode();
-        first(begin);
-        first(enter);
+        AbstractInsnNode[] instructions = method.instructions.toArray();
+        AbstractInsnNode start = instructions[method.name.equals("<init>") ? Constructors.afterSuper(instructions) : 0];
+        before(start, enter);
+        before(start, begin);
         method.instructions.add(handler);
         if ((type.version & 0xffff) >= Opcodes.V1_6) {
             Object[] locals = usesThis ? new Object[] {type.name} : new Object[0];
