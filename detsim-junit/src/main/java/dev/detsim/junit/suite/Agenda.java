@@ -29,7 +29,7 @@ final class Agenda {
         this.isCanceled = isCanceled;
         var survey = runner.survey();
         survey.run(() -> subjects().<Subject>map(suite -> suite).toList(),
-                () -> mayShareWorlds ? SpringContexts.groups(subjects().filter(this::canShare).toList()) : List.of(),
+                () -> mayShareWorlds ? SpringContexts.groups(sharingSubjects()) : List.of(),
                 Suites.DEFAULTS, isCanceled);
         if (survey.hasRun()) {
             inOrder(units).stream().filter(unit -> unit.subjects().stream().anyMatch(survey::awaitsSearch))
@@ -46,10 +46,14 @@ final class Agenda {
         return units.stream().flatMap(unit -> unit.subjects().stream());
     }
 
+    private List<SuiteClass> sharingSubjects() {
+        return units.stream().filter(ClassRun::mayShareWorld).flatMap(unit -> unit.subjects().stream())
+                .filter(this::canShare).toList();
+    }
+
     /** A saved plan needs the world of its own class. */
     private boolean canShare(SuiteClass suite) {
-        return suite.unit().hasJavaNames() && suite.tests().isEmpty() && suite.before().isEmpty()
-                && runner.plannedSubjects(suite).isEmpty();
+        return suite.unit().hasJavaNames() && suite.before().isEmpty() && runner.plannedSubjects(suite).isEmpty();
     }
 
     /** Returns some units in the order in which they get their seeds. */

@@ -157,8 +157,14 @@ final class ClassRun {
     }
 
     private List<SuiteClass> subjects(SuiteClass selection) {
-        var earlier = new FailedWorlds(suites, leaves).earlier(top);
-        return earlier.isEmpty() ? worlds(selection) : earlier.stream().map(selection::selecting).toList();
+        var earlier = new FailedWorlds(suites, leaves).earlier(top, selection);
+        return earlier.isEmpty() ? worlds(selection) : earlier;
+    }
+
+    /** Returns whether other classes may join its world. A rerun must repeat the world in which a test has failed. */
+    boolean mayShareWorld() {
+        return !subjects().isEmpty() && !suites.options().perMethod()
+                && new FailedWorlds(suites, leaves).earlier(top, selection()).isEmpty();
     }
 
     /** If a test has ended the worlds of all seeds, the tests after it run without it. */

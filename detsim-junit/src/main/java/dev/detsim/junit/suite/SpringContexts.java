@@ -28,7 +28,7 @@ final class SpringContexts {
         var users = new LinkedHashMap<SuiteClass, List<Class<?>>>();
         classes.stream().filter(suite -> load("TestContext", suite.type()).isPresent())
                 .forEach(suite -> users.put(suite, SpringClasses.in(suite.type())));
-        users.values().removeIf(List::isEmpty);
+        users.entrySet().removeIf(user -> user.getValue().isEmpty() || !user.getKey().fitsInSequence());
         var links = new HashMap<SuiteClass, SuiteClass>();
         // In a world, Spring and the project's own resolvers leave no static state behind.
         boolean isKnown = users.size() > 1 && Worlds.run(RunOptions.of(0).shown(Printing.NOTHING), sim -> {

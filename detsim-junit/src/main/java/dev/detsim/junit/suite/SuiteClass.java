@@ -55,7 +55,21 @@ record SuiteClass(TestUnit unit, Class<?> type, List<String> tests, Map<String, 
     }
 
     private static List<String> namesOf(List<SharingSubject> classes) {
-        return classes.stream().map(subject -> subject.type().getName()).toList();
+        return classes.stream().flatMap(subject -> ((SuiteClass) subject).namesInSequence().stream()).toList();
+    }
+
+    private List<String> namesInSequence() {
+        return tests.isEmpty() ? List.of(type.getName())
+                : tests.stream().map(id -> TestSequence.nameOf(type, id, parameters)).distinct().toList();
+    }
+
+    /** Returns whether a {@link TestSequence} can run exactly the selected tests, and {@code detsim.after} can name them. */
+    boolean fitsInSequence() {
+        var names = namesInSequence();
+        return tests.isEmpty() || (names.stream().allMatch(name -> name.contains("#") && !name.contains(","))
+                && SuiteBody.tests(selecting(List.of())).keySet().stream()
+                        .filter(id -> names.contains(TestSequence.nameOf(type, id, parameters)))
+                        .collect(Collectors.toSet()).equals(Set.copyOf(tests)));
     }
 
     @Override

@@ -10,11 +10,14 @@ import dev.detsim.junit.Simulation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.platform.engine.DiscoverySelector;
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** Surefire reruns a failed test in the same JVM, and selects it by its unique ID. It accepts the test if any rerun passes. */
 @Tag("slow")
@@ -44,8 +47,27 @@ class RerunTest {
         }
     }
 
-    private List<String> failures(DiscoverySelector selector) {
-        return Run.of(options, List.of(selector)).failures().stream()
+    @SpringJUnitConfig(AtomicBoolean.class)
+    static class BreaksABean {
+        @Test
+        void breaks(@Autowired AtomicBoolean isDirty) {
+            isDirty.set(true);
+        }
+    }
+
+    @SpringJUnitConfig(AtomicBoolean.class)
+    static class NeedsTheBean {
+        @Autowired
+        AtomicBoolean isDirty = new AtomicBoolean();
+
+        @Test
+        void needs() {
+            assertFalse(isDirty.get(), "dirty");
+        }
+    }
+
+    private List<String> failures(DiscoverySelector... selectors) {
+        return Run.of(options, List.of(selectors)).failures().stream()
                 .map(failure -> failure.toString().lines().findFirst().orElseThrow()).toList();
     }
 
@@ -66,5 +88,15 @@ class RerunTest {
         assertThat(failures(selectUniqueId(
                 "[engine:junit-jupiter]/[class:%s]/[method:second()]".formatted(DependsOnAnother.class.getName()))))
                 .hasSize(1).isEqualTo(first);
+    }
+
+    @Test
+    void aRerunFollowsTheClassThatHasBrokenItsSpringContext() {
+        options.put("detsim.all", "true");
+        assertThat(failures(selectClass(BreaksABean.class), selectClass(NeedsTheBean.class))).hasSize(1);
+
+        assertThat(failures(selectUniqueId(
+                "[engine:junit-jupiter]/[class:%s]/[method:needs()]".formatted(NeedsTheBean.class.getName()))))
+                .singleElement().asString().contains("dirty");
     }
 }

@@ -121,6 +121,12 @@ class SpringContextsTest {
 
     static final class ClosesAndFails extends Closes {
         @Test
+        @Override
+        public void closes() {
+            super.closes();
+        }
+
+        @Test
         void fails() {
             fail("by itself");
         }
@@ -131,6 +137,19 @@ class SpringContextsTest {
         @Test
         void looksOn() {
             assertFalse(isClosed().toString().isEmpty());
+        }
+    }
+
+    static final class NeedsAndFails extends Needs {
+        @Test
+        @Override
+        public void needsItOpen() {
+            super.needsItOpen();
+        }
+
+        @Test
+        void failsToo() {
+            fail("by itself");
         }
     }
 
@@ -163,6 +182,19 @@ class SpringContextsTest {
     @MethodSource
     void aClassWithAFreshBeanPasses(List<Class<?>> classes) throws Exception {
         of(classes).run().expect("needsItOpen", PASSED).expectStatus(0);
+    }
+
+    /** A tag filter makes such a selection too. */
+    @Test
+    void selectedMethodsShareTheContextWithoutTheOthers() throws Exception {
+        String closes = ClosesAndFails.class.getName() + "#closes";
+        String needs = NeedsAndFails.class.getName() + "#needsItOpen";
+        var result = Build.of(home, List.of(closes, needs)).with("all=true", "seeds=1").run()
+                .expect("needsItOpen", FAILED);
+
+        assertThat(result.console()).contains("detsim.after=" + closes).doesNotContain("by itself");
+        Build.of(home, List.of(needs, closes)).with("all=true", "seeds=2").run().expect("needsItOpen", PASSED)
+                .expect("closes", PASSED).expectStatus(0);
     }
 
     @Test
