@@ -42,11 +42,14 @@ record SharedFailure(SharingSubject member, List<SharingSubject> earlier, RunRes
         return Optional.of(new SharedFailure(member, earlier, run, unseen)).filter(_ -> !unseen.isEmpty());
     }
 
-    /** Returns the class after as few others as still show the failure, given a function that runs this seed. */
+    /**
+     * Returns the class after as few others as still show the failure, given a function that runs this seed. It prefers the most recent
+     * classes, because a class in between may have repaired what an older one has broken.
+     */
     Subject smallest(Function<Subject, RunResult> runner, Deadline deadline) {
         return member.after(earlier.size() == 1 ? earlier
-                : DeltaDebugger.minimize(earlier, deadline::isOver,
-                        some -> !some.isEmpty() && shows(runner.apply(member.after(some)))));
+                : DeltaDebugger.minimize(earlier.reversed(), deadline::isOver,
+                        some -> !some.isEmpty() && shows(runner.apply(member.after(some.reversed())))).reversed());
     }
 
     private boolean shows(RunResult other) {

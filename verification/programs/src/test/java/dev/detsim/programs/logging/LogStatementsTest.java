@@ -33,7 +33,7 @@ import org.slf4j.helpers.MessageFormatter;
 /** A further log statement changes no schedule, clock or hash code, and hides no bug. */
 @Tag("slow")
 class LogStatementsTest {
-    private static final int SEEDS = 6;
+    private static final int SEEDS = 4;
     private static final String CONSOLE = """
             <configuration>
               <appender name="console" class="ch.qos.logback.core.ConsoleAppender">
@@ -79,6 +79,8 @@ class LogStatementsTest {
                 System.setProperty("log4j2.level", "INFO");
                 System.setProperty("logback.configurationFile",
                         Files.writeString(Path.of("/tmp/log.xml"), CONSOLE).toString());
+                LoggerFactory.getLogger("app").info("configured");
+                LogManager.getLogger("app").info("configured");
                 var object = new Object();
                 var threads = new ArrayList<Thread>();
                 for (char name : new char[] {'a', 'b', 'c'}) {

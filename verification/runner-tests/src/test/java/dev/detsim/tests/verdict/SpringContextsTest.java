@@ -115,6 +115,15 @@ class SpringContextsTest {
     static final class ClosesAndDirties extends Closes {
     }
 
+    @SpringJUnitConfig(Beans.class)
+    @DirtiesContext(classMode = DirtiesContext.ClassMode.BEFORE_CLASS)
+    static final class ClosesAFreshOne extends Sample {
+        @Test
+        void closesAgain() {
+            assertFalse(isClosed.getAndSet(true));
+        }
+    }
+
     @ActiveProfiles("other")
     static final class NeedsOtherProfile extends Needs {
     }
@@ -182,6 +191,13 @@ class SpringContextsTest {
     @MethodSource
     void aClassWithAFreshBeanPasses(List<Class<?>> classes) throws Exception {
         of(classes).run().expect("needsItOpen", PASSED).expectStatus(0);
+    }
+
+    @Test
+    void aClassWhoseContextWasReplacedIsNotBlamed() throws Exception {
+        var result = of(List.of(Closes.class, ClosesAFreshOne.class, Needs.class)).run().expect("needsItOpen", FAILED);
+
+        assertThat(result.console()).contains("detsim.after=" + ClosesAFreshOne.class.getName() + " ");
     }
 
     /** A tag filter makes such a selection too. */
