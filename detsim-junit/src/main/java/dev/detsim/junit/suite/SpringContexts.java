@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.platform.commons.support.ReflectionSupport;
@@ -58,7 +57,12 @@ final class SpringContexts {
 
     /** Returns the key of a class's context, and those of its parent contexts. */
     private static Stream<Object> keysOf(Class<?> type) {
-        return Stream.iterate(keyOf(type).orElse(null), Objects::nonNull, key -> ReflectionSupport
+        return Stream.iterate(keyOf(type), Optional::isPresent, key -> key.flatMap(SpringContexts::parentOf))
+                .flatMap(Optional::stream);
+    }
+
+    private static Optional<Object> parentOf(Object key) {
+        return Optional.ofNullable(ReflectionSupport
                 .invokeMethod(ReflectionSupport.findMethod(key.getClass(), "getParent").orElseThrow(), key));
     }
 
