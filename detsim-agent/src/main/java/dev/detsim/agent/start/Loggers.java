@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The classes of SLF4J and Logback. Each process has its own, unless the user shares them. SLF4J without a provider is shared, too: it has
- * no levels or appenders, and every process would search the class path and print the same warning. So is slf4j-simple, whose loggers
- * read static state that only the process that created them has initialized.
+ * no levels or appenders, and every process would search the class path and print the same warning.
  */
 final class Loggers {
     private static final List<String> PACKAGES = List.of("org.slf4j.", "ch.qos.logback.");
@@ -70,17 +69,12 @@ final class Loggers {
     private static final class Provider {
         /** False if SLF4J itself is not visible, since another class loader may have both. */
         static final boolean IS_SHARED = ClassPath.has(FACTORY + ".class")
-                && !ClassPath.has("ch/qos/logback/core/Appender.class") && (isMissing() || isSimple());
+                && !ClassPath.has("ch/qos/logback/core/Appender.class") && isMissing();
 
         private static boolean isMissing() {
             return !ClassPath.has("META-INF/services/org.slf4j.spi.SLF4JServiceProvider")
                     && !ClassPath.has("org/slf4j/impl/StaticLoggerBinder.class")
                     && System.getProperty("slf4j.provider") == null;
-        }
-
-        private static boolean isSimple() {
-            return ClassPath.has("org/slf4j/simple/SimpleLogger.class")
-                    || ClassPath.has("org/slf4j/impl/SimpleLogger.class");
         }
     }
 
