@@ -14,22 +14,25 @@ import java.util.function.Function;
 
 /** Decides what happens when a simulated process starts a program. The test's answers come first, and then the simulated commands. */
 public final class Commands {
+    /** The output of a stand-in for a program that is not simulated. */
+    public static final String STAND_IN_OUTPUT = "output-of-a-stand-in";
+
     private static final Set<String> SHELLS = Set.of("sh", "bash");
     /** Maximum number of characters of a command line in an error message. */
     private static final int MAX_SHOWN = 200;
 
     private final List<Answers> answers;
-    private final Function<String, Error> refusal;
+    private final Function<String, Command> unknown;
 
     /**
      * Creates the commands of a process.
      *
      * @param answers the first one that knows a program applies
-     * @param refusal fails the run with the given advice, and returns the error to throw
+     * @param unknown takes the advice for any other program, and throws a refusal or returns a stand-in
      */
-    public Commands(List<Answers> answers, Function<String, Error> refusal) {
+    public Commands(List<Answers> answers, Function<String, Command> unknown) {
         this.answers = answers;
-        this.refusal = refusal;
+        this.unknown = unknown;
     }
 
     /** Implements {@code ProcessBuilder.start}. For a library that {@code expectsNone}, a program without an answer is missing. */
@@ -60,7 +63,10 @@ public final class Commands {
         return answer(name).<Callable<Result>>map(answer -> () -> answer.run(arguments))
                 .or(() -> SHELLS.contains(name) ? shell(arguments, directory)
                         : FileCommands.find(name, arguments, directory))
-                .orElseThrow(() -> refusal.apply(advice(name, String.join(" ", words))));
+                .orElseGet(() -> {
+                    Command standIn = unknown.apply(advice(name, String.join(" ", words)));
+                    return () -> standIn.run(arguments);
+                });
     }
 
     private Optional<Callable<Result>> shell(List<String> arguments, Path directory) {

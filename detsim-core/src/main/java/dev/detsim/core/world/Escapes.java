@@ -1,6 +1,8 @@
 package dev.detsim.core.world;
 
+import dev.detsim.Command;
 import dev.detsim.EscapeError;
+import dev.detsim.core.command.Commands;
 import dev.detsim.core.driver.DiskDriver;
 import dev.detsim.core.driver.InstalledDrivers;
 import dev.detsim.core.driver.NetworkDriver;
@@ -10,8 +12,11 @@ import dev.detsim.core.world.diagnostics.Outcome;
 final class Escapes {
     private final InstalledDrivers drivers;
     private final Outcome outcome;
+    /** Whether the run continues after a refused call. */
+    private final boolean isLifted;
 
-    Escapes(InstalledDrivers drivers, Outcome outcome) {
+    Escapes(InstalledDrivers drivers, Outcome outcome, boolean isLifted) {
+        this.isLifted = isLifted;
         this.drivers = drivers;
         this.outcome = outcome;
     }
@@ -26,8 +31,18 @@ final class Escapes {
     }
 
     EscapeError fail(EscapeError error) {
-        outcome.fail(error);
+        if (!isLifted) {
+            outcome.fail(error);
+        }
         return error;
+    }
+
+    /** Refuses a program that has no answer, or returns its stand-in if the run continues after refused calls. */
+    Command unknownProgram(String advice) {
+        if (!isLifted) {
+            throw refuse("java.lang.ProcessBuilder.start()", advice);
+        }
+        return _ -> Command.output(Commands.STAND_IN_OUTPUT);
     }
 
     NetworkDriver requireNetwork() {

@@ -158,8 +158,7 @@ final class ProcessRuntime extends DetsimRuntime {
         log.seedReads.add(SeedInput.IO);
         SimProcess process = processes.current();
         events.add(Kind.PROCESS, process.host().name(), () -> "runs " + String.join(" ", builder.command()));
-        Process child = new Commands(List.of(process.commands(), processes.body().commands()),
-                advice -> escapes.refuse("java.lang.ProcessBuilder.start()", advice))
+        Process child = new Commands(List.of(process.commands(), processes.body().commands()), escapes::unknownProgram)
                 .start(builder, expectsNone, new ProcessLaunch(process, threads, stepper.clock, log));
         process.addChild(child);
         return child;

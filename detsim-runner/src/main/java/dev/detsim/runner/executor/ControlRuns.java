@@ -1,5 +1,6 @@
 package dev.detsim.runner.executor;
 
+import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.Limit;
 import dev.detsim.core.plan.PlanSettings;
@@ -11,6 +12,7 @@ import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.LimitExperiment.Outcome;
 import dev.detsim.runner.finding.EntryId;
 import dev.detsim.runner.finding.FailureKey;
+import dev.detsim.runner.finding.Need;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.PlainJvm.Setup;
@@ -34,10 +36,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.opentest4j.TestAbortedException;
 
@@ -46,8 +48,6 @@ import org.opentest4j.TestAbortedException;
  * evidence. The tests of a class share their runs, so most failures that are bugs cost one or two runs for each failing seed.
  */
 final class ControlRuns implements Controls {
-    /** Number of seeds that get the chance to show that a test can pass without a refused call. */
-    private static final int CONTROL_SEEDS = 20;
     /** Number of pairs of plain JVMs, with and without collections, that must agree. */
     private static final int PLAIN_ROUNDS = 3;
     private static final String HELD_REFERENT =
@@ -60,7 +60,7 @@ final class ControlRuns implements Controls {
     private final Trial trial;
     private final RunTarget target;
     private final Check check;
-    private final Map<String, Boolean> canPass = new ConcurrentHashMap<>();
+    private final RefusalExperiment refusals;
     private final Map<Long, Set<EntryId>> undisturbed = new ConcurrentHashMap<>();
     private final Map<Failure, Optional<String>> limits = new HashMap<>();
     private final Map<Failure, Optional<String>> upgrades = new HashMap<>();
@@ -79,15 +79,31 @@ final class ControlRuns implements Controls {
         this.trial = runs.trial();
         this.target = target;
         this.check = check;
+        refusals = new RefusalExperiment(trial.subject(), this::options, target::run);
     }
 
     @Override
-    public boolean canPass(String test) {
-        return canPass.computeIfAbsent(test, _ -> runs.record().evidence().getOrDefault(test, Evidence.NONE)
-                .passingSeed().isPresent()
-                || LongStream.range(0, CONTROL_SEEDS).mapToObj(this::options)
-                        .flatMap(options -> Stream.of(UndisturbedRun.of(options), options)).map(target::run)
-                        .anyMatch(run -> run.tests().containsKey(test) && run.of(test).passed()));
+    public boolean wasFailing(RunOptions options, String test, EscapeError refusal) {
+        return refusals.wasFailing(repeating(options), test, refusal,
+                runs.record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isPresent());
+    }
+
+    /** Returns whether a test makes the refused call of a seed only in some runs. A shard and its merge step get the same answer. */
+    boolean isOccasional(String test, long seed) {
+        return refusals.passesNear(test, seed);
+    }
+
+    @Override
+    public Function<EntryId, List<List<Need>>> causesIn(RunOptions options) {
+        return new CauseExperiment(repeating(options),
+                own -> runs.context().triage().failuresIn(target.run(own)))::causesOf;
+    }
+
+    /** Returns the options that repeat a run in the JVMs of this check, without its output and its cut-off time. */
+    private RunOptions repeating(RunOptions run) {
+        var seed = options(run.seed());
+        var planned = check.has(Check.Trait.DETECTS_RACES) ? seed : seed.planned(run.plan());
+        return run.exploration().map(planned::exploring).orElse(planned);
     }
 
     /**

@@ -28,7 +28,8 @@ record LimitExperiment(Runs runs, boolean isCostly) {
     private static final int SEEDS_PER_FAILURE = 5;
     /** Number of seeds of the third rule, as in a default sweep. */
     private static final int DISTURBED_SEEDS = 10;
-    private static final List<Limit> ALL = List.of(Limit.values());
+    /** The limits that can cause a failure. */
+    static final List<Limit> ALL = List.of(Limit.NO_COLLECTOR, Limit.NO_WORK_TIME);
 
     /** How a run has ended for the test. */
     enum Outcome {
@@ -97,6 +98,7 @@ record LimitExperiment(Runs runs, boolean isCostly) {
         return String.join("; ", limits.stream().map(limit -> switch (limit) {
             case NO_COLLECTOR -> "it needs the garbage collector, which is not simulated";
             case NO_WORK_TIME -> "it expects work to take time, which is not simulated";
+            case REFUSED_CALLS -> throw new IllegalArgumentException("a refused call has its own reason");
         }).toList());
     }
 }

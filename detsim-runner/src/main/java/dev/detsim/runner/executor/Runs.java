@@ -22,7 +22,6 @@ import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepResult;
-import dev.detsim.runner.verdict.Evidence;
 import dev.detsim.runner.verdict.Refusal;
 import dev.detsim.runner.verdict.TestRecord;
 import java.time.Duration;
@@ -260,14 +259,18 @@ public final class Runs implements AutoCloseable {
         if (state.check.isSweep()) {
             var tests = outcome.refused().keySet().stream().filter(test -> reason.equals(outcome.refused().get(test)))
                     .collect(Collectors.toSet());
-            record().add(new Refusal(reason, Refusals.part(trial.subject(), tests), controls.kindOf(reason)));
-            if (!outcome.hasFailed() && controls.kindOf(reason) == Refusal.Kind.CALL && tests.stream().anyMatch(
-                    test -> record().evidence().getOrDefault(test, Evidence.NONE).passingSeed().isPresent())) {
-                trial.warn(
-                        "seed %d was refused, although an earlier seed passed: %s. If the test makes this call only when it fails, that seed has found a bug"
-                                .formatted(outcome.run().seed(), reason));
+            var kind = controls.kindOf(reason);
+            record().add(new Refusal(reason, Refusals.part(trial.subject(), tests), kind));
+            if (kind != Refusal.Kind.CALL || tests.contains(TestRecord.WHOLE)
+                    || !tests.stream().allMatch(test -> controls.isOccasional(test, outcome.run().seed()))) {
+                state.isAlwaysRefused = true;
             }
         }
+    }
+
+    /** Returns whether a refusal ends the sweep. If only some seeds make the call, the others can still find a bug. */
+    boolean isAlwaysRefused() {
+        return state.isAlwaysRefused;
     }
 
     /**

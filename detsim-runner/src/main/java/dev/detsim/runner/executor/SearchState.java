@@ -25,6 +25,8 @@ final class SearchState {
     final AtomicLong longestNanos = new AtomicLong();
     volatile StopReason stop = StopReason.COMPLETE;
     volatile Optional<String> refusal = Optional.empty();
+    /** Whether a test needs a fallback whatever its seed is, so that further seeds would show nothing. */
+    volatile boolean isAlwaysRefused;
     /** Why a run was cut off. */
     volatile Optional<String> cutOff = Optional.empty();
     /** Whether a run has hung or left a thread behind, so that no further case should start. */

@@ -1,7 +1,11 @@
 package dev.detsim.runner.executor;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.plan.Printing;
 import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.EntryId;
+import dev.detsim.runner.finding.FailurePart;
+import dev.detsim.runner.finding.Need;
 import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.report.HashFile;
 import dev.detsim.runner.report.Progress;
@@ -11,6 +15,7 @@ import dev.detsim.runner.sweep.Listener;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.runner.sweep.RealClocks;
 import dev.detsim.runner.sweep.SeedRunner;
+import dev.detsim.runner.sweep.Seeds;
 import dev.detsim.runner.sweep.Sweep;
 import dev.detsim.runner.sweep.SweepPlan;
 import dev.detsim.runner.sweep.SweepResult;
@@ -18,12 +23,15 @@ import dev.detsim.runner.sweep.Tally;
 import dev.detsim.runner.sweep.TimeShare;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Connects a {@link Sweep} to {@link Runs}: it records each seed, publishes findings, prints progress, and decides when to stop. */
 final class SweepDriver implements Sweep.Control, Listener {
     /** Real time between two attempts to save findings. */
     private static final Duration POLL = Duration.ofMillis(100);
+    /** Maximum number of seeds after a failure that look for its other causes. */
+    private static final int SEEDS_FOR_CAUSES = 100;
 
     private final Runs runs;
     private final SeedRules rules;
@@ -53,8 +61,30 @@ final class SweepDriver implements Sweep.Control, Listener {
             var result = new Sweep(plan, clocks, this).run(limited(plan, runner), runs.trial().body(), this);
             result.tally().addCountedElsewhere(runs.context().counted());
             result.tally().addKnown(known);
+            if (result.earlyStop().isEmpty() && !runs.deadline().isSet() && !runs.record().isShard()) {
+                collectCauses(plan.seeds(), (int) admitted);
+            }
             return result;
         }
+    }
+
+    /**
+     * A sweep ends at its first failure, but one bug can have several causes, such as a kill and a partition. Each needs a baseline entry, so the
+     * next seeds look for the others. Otherwise, each build would print just one more entry.
+     */
+    private void collectCauses(Seeds seeds, int next) {
+        var failures = runs.record().missing().stream().map(FailurePart::id)
+                .filter(id -> !id.needs().isEmpty() && !id.needs().contains(Need.UNDISTURBED)).map(EntryId::failure)
+                .collect(Collectors.toSet());
+        if (failures.isEmpty() || next >= seeds.count() || runs.isHarmed()) {
+            return;
+        }
+        runs.forEach(Math.min(SEEDS_FOR_CAUSES, seeds.count() - next), index -> {
+            var outcome = runs.tryOut(runs.trial().plan().options(seeds.at(next + index)).shown(Printing.NOTHING));
+            outcome.missing().stream().filter(part -> failures.contains(part.id().failure()))
+                    .forEach(runs.record()::addCause);
+            return !Sweep.isHarmful(outcome.run());
+        }, _ -> {});
     }
 
     /** The first seed of each worker always runs to its end, unless a seed has run ahead. */
@@ -93,7 +123,7 @@ final class SweepDriver implements Sweep.Control, Listener {
 
     @Override
     public Optional<StopReason> stop(Tally soFar) {
-        if (runs.record().refusal().isPresent()) {
+        if (runs.isAlwaysRefused()) {
             return Optional.of(StopReason.REFUSED);
         } else if (runs.isCanceled()) {
             return Optional.of(StopReason.CANCELED);

@@ -12,7 +12,6 @@ import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.core.trace.Recording;
-import dev.detsim.runner.field.FailurePaths;
 import dev.detsim.runner.finding.Baseline;
 import dev.detsim.runner.finding.BaselineEntry;
 import dev.detsim.runner.finding.EntryId;
@@ -20,6 +19,7 @@ import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.finding.FailurePart;
 import dev.detsim.runner.finding.FailureProfile;
 import dev.detsim.runner.finding.KnownFailure;
+import dev.detsim.runner.finding.Need;
 import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.finding.Triggers;
 import dev.detsim.runner.sweep.DataRaceError;
@@ -35,8 +35,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -44,7 +46,7 @@ import org.opentest4j.TestAbortedException;
  *
  * <ul>
  * <li>The baseline excuses it, and every exception that it suppresses, under the {@linkplain EntryId conditions} that it has needed.
- * <li>It is a refusal, or comes after one in the same run and may be its consequence.
+ * <li>It is the refusal of a call that the test {@linkplain RefusalExperiment needs}, or comes after one in the same run and may be its consequence.
  * <li>{@linkplain Controls Experiments} show that a limit of the simulation or an upgrade causes it. That counts as a refusal.
  * <li>It is the error with which a budget has {@linkplain Overruns cut off} the run.
  * <li>It belongs to a test that is not selected, and that ran only because a saved plan needs it.
@@ -58,7 +60,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
     /** Classifies a run of a subject. */
     public RunOutcome classify(Subject subject, RunOptions options, RunResult run, Controls controls,
             Triggers triggers) {
-        return new Run(this, subject, run, controls, triggers).outcome(options);
+        return new Run(this, subject, options, run, controls, triggers).outcome();
     }
 
     /** Returns the rules for repeating a failing run. Its triggers are unknown then, so no entry for one of its failures applies. */
@@ -104,6 +106,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
     private static final class Run {
         private final Triage rules;
         private final Subject subject;
+        private final RunOptions options;
         private final RunResult raw;
         private final Optional<String> cutOff;
         private final Controls controls;
@@ -113,9 +116,11 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         private final Set<KnownFailure> known = new LinkedHashSet<>();
         private final Map<String, String> refused = new LinkedHashMap<>();
         private final Set<String> ignored = new HashSet<>();
+        private @Nullable Function<EntryId, List<List<Need>>> causes;
         private boolean hasForgiven;
 
-        Run(Triage rules, Subject subject, RunResult raw, Controls controls, Triggers triggers) {
+        Run(Triage rules, Subject subject, RunOptions options, RunResult raw, Controls controls, Triggers triggers) {
+            this.options = options;
             this.triggers = triggers;
             this.rules = rules;
             this.subject = subject;
@@ -124,7 +129,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             this.controls = controls;
         }
 
-        RunOutcome outcome(RunOptions options) {
+        RunOutcome outcome() {
             if (!raw.tests().isEmpty() && !subject.equals(rules.selection)) {
                 raw.tests().keySet().stream().filter(id -> !rules.selection.includes(id)).forEach(ignored::add);
             }
@@ -136,7 +141,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             if (hasAgentFailed(raw) && failures.isEmpty()) {
                 raw.failure().ifPresent(thrown -> failures.put(TestRecord.WHOLE, thrown));
             }
-            var recording = known.isEmpty() ? raw.recording() : withUnknownBugs(options);
+            var recording = known.isEmpty() ? raw.recording() : withUnknownBugs();
             if (options.races().mode() == RaceRules.Mode.FAIL && !raw.races().isEmpty() && failures.isEmpty()) {
                 var _ = excused(TestRecord.WHOLE, DataRaceError.of(raw.races()));
             }
@@ -160,7 +165,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         }
 
         /** A known failure excuses no other bug of its run. The world fails only once, so a later likely bug gets its error here. */
-        private Recording withUnknownBugs(RunOptions options) {
+        private Recording withUnknownBugs() {
             var bugs = UnknownBugs.of(raw);
             var failing = options.plan().settings().get(PlanSettings.Option.SYMPTOMS).flatMap(SymptomRules::parse);
             for (var bug : bugs) {
@@ -207,11 +212,9 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             return id.equals(TestRecord.WHOLE) ? raw.tests().keySet().stream().reduce(id, (_, last) -> last) : id;
         }
 
-        /** A test that makes a refused call only to report its failure has failed. Its plain run would most likely hide that. */
         private boolean isWhileFailing(String id, Throwable thrown) {
-            return thrown instanceof EscapeError && !id.equals(TestRecord.WHOLE)
-                    && FailurePaths.leadsToFailure(subject.type().getClassLoader(), thrown.getStackTrace())
-                    && controls.canPass(id);
+            return thrown instanceof EscapeError refusal && !id.equals(TestRecord.WHOLE) && !ignored.contains(id)
+                    && controls.wasFailing(options, id, refusal);
         }
 
         private Throwable excused(String id, Throwable thrown) {
@@ -236,24 +239,40 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         /** Adds what each part has needed. A data race and a bug in error handling are the same in any run. */
         private List<FailurePart> partsOf(String id, Throwable thrown) {
             var parts = rules.identity.parts(name(id), id, thrown, raw.of(id).recording().symptoms());
-            if (thrown instanceof DataRaceError || thrown instanceof ErrorHandlingError) {
-                return parts;
-            } else if (!triggers.placed().isEmpty()
-                    && rules.identity.profile(raw.of(id)).basis() == FailureProfile.Basis.TRIGGER) {
-                return parts.stream().map(part -> part.after(triggers, raw.of(id))).toList();
-            }
-            var anyway = controls.undisturbedFailures(raw.seed());
-            return parts.stream()
-                    .map(part -> anyway.contains(part.id()) ? part : part.as(disturbed(part))).toList();
+            return thrown instanceof DataRaceError || thrown instanceof ErrorHandlingError ? parts
+                    : parts.stream().flatMap(part -> byCause(id, part).stream()).toList();
         }
 
-        /** A saved case takes the conditions of the entry that its search has printed. */
-        private EntryId disturbed(FailurePart part) {
+        /** Returns one copy of a part for each of its causes, so that the entry for one does not excuse another in the same run. */
+        private List<FailurePart> byCause(String id, FailurePart part) {
+            if (controls.undisturbedFailures(raw.seed()).contains(part.id())) {
+                return List.of(needing(part, List.of(subject.before().isEmpty() ? Need.UNDISTURBED : Need.ORDER)));
+            } else if (!triggers.placed().isEmpty()
+                    && rules.identity.profile(raw.of(id)).basis() == FailureProfile.Basis.TRIGGER) {
+                return List.of(part.after(triggers, raw.of(id)));
+            }
+            // A saved case takes the conditions of the entry that its search has printed.
+            var saved = acceptedIds(part).filter(own -> triggers.areLost() && own.isPlaced()).findFirst();
+            return saved.map(own -> List.of(part.as(own))).orElseGet(() -> byExperiment(part));
+        }
+
+        /** Without control runs, any entry for the failure applies. Such a run is classified again when its test has its turn. */
+        private List<FailurePart> byExperiment(FailurePart part) {
+            if (causes == null) {
+                causes = controls.causesIn(options);
+            }
+            var found = causes.apply(part.id());
+            return found.isEmpty() ? List.of(acceptedIds(part).findFirst().map(part::as).orElse(part))
+                    : found.stream().map(needs -> needing(part, needs)).toList();
+        }
+
+        private static FailurePart needing(FailurePart part, List<Need> needs) {
+            return part.as(part.id().needing(needs));
+        }
+
+        private Stream<EntryId> acceptedIds(FailurePart part) {
             return rules.baseline.entriesFor(part.entry().test()).stream().flatMap(entry -> entry.id().stream())
-                    .filter(id -> triggers.areLost() && id.failure().equals(part.id().failure())
-                            && !id.needs().isEmpty())
-                    .findFirst()
-                    .orElseGet(() -> part.id().needing(EntryId.DISTURBED));
+                    .filter(id -> id.failure().equals(part.id().failure()));
         }
 
         private String name(String id) {

@@ -22,11 +22,13 @@ public final class Baseline {
     private static final int HEAP_PER_BYTE = 20;
 
     private final List<BaselineEntry> entries;
-    private final Map<String, List<BaselineEntry>> byMethod;
+    /** The entries by their method, or by the hash of their test's name. */
+    private final Map<String, List<BaselineEntry>> byName;
 
     private Baseline(List<BaselineEntry> entries) {
         this.entries = entries;
-        byMethod = entries.stream().collect(Collectors.groupingBy(entry -> BaselineEntry.printable(entry.method())));
+        byName = entries.stream().collect(Collectors
+                .groupingBy(entry -> entry.nameHash().orElseGet(() -> BaselineEntry.printable(entry.method()))));
     }
 
     /** Reads a file. Each module of a build has its own working directory, so a relative path is also tried from the directories above it. */
@@ -86,8 +88,9 @@ public final class Baseline {
 
     /** Returns the entries that name a test. */
     public List<BaselineEntry> entriesFor(String test) {
-        return byMethod.getOrDefault(BaselineEntry.printable(BaselineEntry.method(test)), List.of()).stream()
-                .filter(entry -> entry.isFor(test)).toList();
+        return Stream.of(BaselineEntry.printable(BaselineEntry.method(test)), BaselineEntry.hashOf(test))
+                .flatMap(key -> byName.getOrDefault(key, List.of()).stream()).filter(entry -> entry.isFor(test))
+                .toList();
     }
 
     /** Returns a copy without some entries. */

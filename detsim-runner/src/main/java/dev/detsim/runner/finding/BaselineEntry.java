@@ -1,7 +1,10 @@
 package dev.detsim.runner.finding;
 
 import dev.detsim.core.plan.StatedFailure;
+import dev.detsim.core.secret.Secrets;
+import dev.detsim.runner.sweep.FileNames;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +20,11 @@ import java.util.stream.Stream;
  */
 public record BaselineEntry(String test, StatedFailure symptom, Optional<EntryId> id) {
     private static final Pattern SEPARATOR = Pattern.compile("(?<=\\s)::(?=\\s)");
-    private static final Pattern ID = Pattern.compile("(?<=\\s)::\\s++id\\s++([^\\s#]++)\\s*+(.*)");
+    /** A message can have the same words, so only the end of the line or a comment may follow. */
+    private static final Pattern ID = Pattern.compile("(?<=\\s)::\\s++id\\s++([^\\s#]++)\\s*+(?=#|$)");
+    private static final Pattern ID_BEFORE_TEXT = Pattern.compile("\\s::\\s++id\\s++[0-9a-f]{12}\\b");
+    /** The hash that follows a name which cannot be printed as it is. */
+    private static final Pattern NAME_HASH = Pattern.compile("(?<![^ ])@([0-9a-f]{12})$");
     /** A message can have a number sign too, as in {@code order #5}, and can begin with one. */
     private static final Pattern COMMENT = Pattern.compile("(?<=[^\\s:])\\s++#\\s.*");
 
@@ -25,8 +32,7 @@ public record BaselineEntry(String test, StatedFailure symptom, Optional<EntryId
     static Optional<BaselineEntry> parse(String line) {
         var id = ID.matcher(line).results().findFirst();
         String[] parts = SEPARATOR.split(line.substring(0, id.map(MatchResult::start).orElse(line.length())), 2);
-        if (parts.length < 2
-                || id.filter(found -> !found.group(2).isEmpty() && !found.group(2).startsWith("#")).isPresent()) {
+        if (parts.length < 2 || (id.isEmpty() && ID_BEFORE_TEXT.matcher(line).find())) {
             return Optional.empty();
         }
         return StatedFailure.read(parts[1].strip()).or(() -> withoutComment(parts[1].strip()))
@@ -48,7 +54,7 @@ public record BaselineEntry(String test, StatedFailure symptom, Optional<EntryId
     /** Returns those of some entries with identifiers that no other one makes unnecessary. */
     public static List<BaselineEntry> broadest(Stream<BaselineEntry> entries) {
         var byFailure = new LinkedHashMap<String, List<BaselineEntry>>();
-        entries.forEach(entry -> {
+        entries.sorted(Comparator.comparing(entry -> entry.id.orElseThrow(), EntryId.BY_MARGIN)).forEach(entry -> {
             var id = entry.id.orElseThrow();
             var kept = byFailure.computeIfAbsent(entry.test + " " + id.failure(), _ -> new ArrayList<>());
             if (kept.stream().noneMatch(other -> other.id.orElseThrow().covers(id))) {
@@ -66,7 +72,7 @@ public record BaselineEntry(String test, StatedFailure symptom, Optional<EntryId
 
     /** Returns the name of a test as one line can hold it. */
     public static String printable(String test) {
-        return test.replaceAll("[\\s\\p{Cntrl}]+", " ").replace("::", ":").strip();
+        return test.replaceAll("[\\s\\p{Cntrl}]+", " ").replaceAll(":{2,}", ":").strip();
     }
 
     /** Returns the method or class that it names. */
@@ -74,9 +80,40 @@ public record BaselineEntry(String test, StatedFailure symptom, Optional<EntryId
         return method(test);
     }
 
+    /** Returns the hash that identifies its test in place of the name; empty for an ordinary name. */
+    public Optional<String> nameHash() {
+        return NAME_HASH.matcher(test).results().findFirst().map(found -> found.group(1));
+    }
+
+    static String hashOf(String name) {
+        return FileNames.hash(printable(name));
+    }
+
     /** Returns whether it names a test. Only an entry without an identifier stands for all invocations of a method. */
     public boolean isFor(String name) {
-        return test.equals(printable(name)) || (id.isEmpty() && test.equals(method(name)));
+        return test.equals(printable(name)) || (id.isEmpty() && test.equals(method(name)))
+                || nameHash().filter(hash -> hash.equals(hashOf(name))).isPresent();
+    }
+
+    /**
+     * Returns the line to print for an entry with an identifier. It has no secret, and reads back as an entry for the same test and failure.
+     * If masking, the console's encoding or the syntax would change the name, the name's hash follows it. The symptom is only a description,
+     * and is shortened if it gets in the way.
+     */
+    public String line() {
+        String hash = "@" + hashOf(test);
+        String hashed = (Secrets.mask(test).replaceFirst("^#", "_#") + " " + hash).strip();
+        var names = test.matches("[ -~]+") && nameHash().isEmpty() ? List.of(test, hashed) : List.of(hashed);
+        var symptoms = List.of(symptom, new StatedFailure(symptom.type(), symptom.method(), ""),
+                new StatedFailure(symptom.type(), "", ""));
+        return names.stream().flatMap(name -> symptoms.stream().map(shown -> new BaselineEntry(name, shown, id)))
+                .map(entry -> Secrets.mask(entry.toString())).filter(this::readsBack).findFirst()
+                .orElseGet(() -> new BaselineEntry(hash, new StatedFailure("Throwable", "", ""), id).toString());
+    }
+
+    private boolean readsBack(String line) {
+        return !line.startsWith("#") && line.lines().count() == 1 && parse(Secrets.mask(line).strip())
+                .filter(read -> read.id.equals(id) && read.isFor(test)).isPresent();
     }
 
     @Override

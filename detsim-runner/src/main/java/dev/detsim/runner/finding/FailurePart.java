@@ -43,7 +43,8 @@ public record FailurePart(BaselineEntry entry, List<String> broaderIds, boolean 
     /** Returns whether an entry that excuses it was written for no worse or other failure. */
     public boolean isExactly(BaselineEntry other) {
         return other.id()
-                .filter(id -> id.failure().equals(id().failure()) && id.needs().isEmpty() == id().needs().isEmpty())
+                .filter(id -> id.failure().equals(id().failure()) && id.needs().isEmpty() == id().needs().isEmpty()
+                        && !id.isOfAnyDisturbance())
                 .isPresent();
     }
 }

@@ -50,7 +50,7 @@
  * <li>For a data race: the field, or the methods that access the object.
  * <li>For a finding in error handling: its oracle, and its line or its overload in the main code.
  * <li>If the test starts nodes: the cause in a server with the callers of its exception, or that there was none.
- * <li>What the failure has needed; see {@link dev.detsim.runner.finding.EntryId}.
+ * <li>What the failure has needed; see {@link dev.detsim.runner.finding.Need}.
  * </ul>
  *
  * <p>If threads wait for each other in a cycle, only those threads identify a deadlock or an exceeded time limit. Otherwise, each thread on any node that is

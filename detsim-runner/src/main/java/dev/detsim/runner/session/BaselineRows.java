@@ -43,7 +43,8 @@ final class BaselineRows {
 
     void checkNames(Baseline baseline, ClassLoader loader) {
         var names = new TestNames(loader);
-        baseline.entries().stream().map(BaselineEntry::method).distinct().forEach(test -> put(test, names.missing(test)
+        var named = baseline.entries().stream().filter(entry -> entry.nameHash().isEmpty());
+        named.map(BaselineEntry::method).distinct().forEach(test -> put(test, names.missing(test)
                 .map(why -> new SummaryRow(Section.MISSING, EditedText.excerpt(test), 0,
                         "warning: it is in %s, but %s".formatted(file, EditedText.excerpt(why))))
                 .orElseGet(() -> new SummaryRow(Section.PRESENT, test, 0, ""))));
@@ -62,12 +63,11 @@ final class BaselineRows {
                     share(count, record, check) + (outdated.containsKey(entry) ? "; outdated" : ""))));
             addMessages(record, check);
         }
-        var missing = BaselineEntry.broadest(record.findings().failingRuns().stream()
-                .flatMap(run -> run.missing().stream()).map(FailurePart::entry));
+        var missing = BaselineEntry.broadest(record.missing().stream().map(FailurePart::entry));
         // An entry whose failure has become worse is not stale.
         var failing = missing.stream().map(entry -> entry.id().orElseThrow().failure()).collect(Collectors.toSet());
         missing.forEach(entry -> put(entry.test() + entry.id(),
-                new SummaryRow(Section.NEW_ENTRY, entry.toString(), 0, "")));
+                new SummaryRow(Section.NEW_ENTRY, entry.line(), 0, "")));
         record.evidence().forEach((test, evidence) -> {
             if (evidence.isSwept() && record.runs(Check.SEEDS) > 1) {
                 baseline.entriesFor(record.subject().nameOf(test, evidence.about())).stream()
@@ -84,7 +84,7 @@ final class BaselineRows {
         int before = ids.size();
         for (var precise : replacements) {
             ids.add(precise.id().orElseThrow());
-            put(precise.id(), new SummaryRow(Section.REPLACEMENT, precise.toString(), 0, ""));
+            put(precise.test() + precise.id(), new SummaryRow(Section.REPLACEMENT, precise.line(), 0, ""));
         }
         if (before < 2 && ids.size() >= 2) {
             console.accept(

@@ -192,7 +192,8 @@ final class FindingReports {
         var thrown = finding.failureOf(test);
         if (thrown instanceof EscapeError refused && finding.subject().isOrdinary()) {
             setup.trial().say(
-                    "seed %d calls %s on its way to a failure. Other runs pass without that call, so the test fails"
+                    ("seed %d calls %s on its way to a failure, as far as detsim can tell. Other runs pass without that call, so"
+                            + " the test fails. If the call is no sign of a bug, wrap it in Detsim.escape")
                             .formatted(finding.run().seed(), refused.call()));
         }
         if (!setup.triage().baseline().entriesFor(finding.nameOf(test)).isEmpty()) {

@@ -96,9 +96,10 @@ public record SummaryRow(Section section, String rank, String subject, long test
         return new SummaryRow(section, rank, subject, tests, text, group, name);
     }
 
-    /** Returns its subject, after its module. */
+    /** Returns its subject, after its module. A line for the baseline stays as it is, because users copy it. */
     String name() {
-        return module.isEmpty() || subject.isEmpty() ? subject : module + ": " + subject;
+        boolean isCopied = section == Section.NEW_ENTRY || section == Section.REPLACEMENT;
+        return module.isEmpty() || subject.isEmpty() || isCopied ? subject : module + ": " + subject;
     }
 
     /** Returns how often the test of a {@link #failed} row failed. */

@@ -3,6 +3,7 @@ package dev.detsim.runner.verdict;
 import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.coverage.Coverage;
 import dev.detsim.runner.coverage.StopReason;
+import dev.detsim.runner.finding.FailurePart;
 import dev.detsim.runner.finding.Findings;
 import dev.detsim.runner.finding.KnownFailure;
 import dev.detsim.runner.summary.Diagnosis;
@@ -46,6 +47,7 @@ public final class TestRecord {
     private final List<Throwable> errors = new ArrayList<>();
     private final Map<String, Report> reports = new HashMap<>();
     private final Map<Check, Map<KnownFailure, Long>> known = new EnumMap<>(Check.class);
+    private final List<FailurePart> otherCauses = new ArrayList<>();
     private final PassingRuns passing = new PassingRuns();
     private Optional<String> effectOfRaces = Optional.empty();
     private Optional<Refusal> refusal = Optional.empty();
@@ -111,6 +113,17 @@ public final class TestRecord {
         var counts = known.computeIfAbsent(check, _ -> new LinkedHashMap<>());
         counts.merge(counts.size() < MOST_KNOWN || counts.containsKey(failure) ? failure : failure.withoutMessages(),
                 runs, Long::sum);
+    }
+
+    /** Adds a cause that a failure of this record has in a seed after the end of the sweep. */
+    public synchronized void addCause(FailurePart part) {
+        otherCauses.add(part);
+    }
+
+    /** Returns the parts of its failures that a given baseline could excuse, but does not. */
+    public synchronized List<FailurePart> missing() {
+        return Stream.concat(findings.failingRuns().stream().flatMap(run -> run.missing().stream()),
+                otherCauses.stream()).toList();
     }
 
     /** Returns the symptoms of the passing seeds, and of the passing runs of a search by call site. */

@@ -45,7 +45,7 @@ class LimitExperimentTest {
     void namesOnlyTheLimitsThatAreNeeded() {
         assertThat(cause(List.of(Limit.NO_WORK_TIME), "f", "p", "p").orElseThrow()).contains("work to take time")
                 .doesNotContain("collector");
-        assertThat(cause(List.of(Limit.values()), "f", "p", "p").orElseThrow()).contains("work to take time",
+        assertThat(cause(LimitExperiment.ALL, "f", "p", "p").orElseThrow()).contains("work to take time",
                 "collector");
     }
 }

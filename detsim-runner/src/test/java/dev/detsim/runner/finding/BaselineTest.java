@@ -75,18 +75,27 @@ class BaselineTest {
 
     @ParameterizedTest
     @CsvSource({"f, f, true", "f, f-disturbed, true", "f-disturbed, f, false", "f, g, false",
-        "f-disturbed, f-a+x, false",
+        "f-disturbed, f-1a2b3c+x, false",
         "f-a+x, f-a+x, true", "f-a+x, f-a+y, false", "f-a+x, f-b+x, false", "f-a+x, f-a-b, true", "f-a-b, f-a+x, false",
-        "f-a+x, f-a-disturbed+x, true", "f-a+x, f-a-disturbed+y, false", "f-a+x, f-a, false", "f-notice, f, false"})
+        "f-a+x, f-a-disturbed+x, true", "f-a+x, f-a-disturbed+y, false", "f-a+x, f-a, false", "f-notice, f, false",
+        "f-disturbed, f-preemption, true", "f-disturbed, f-kill-pause, true", "f-disturbed, f-undisturbed, false",
+        "f-disturbed, f-order, false", "f-undisturbed, f-order, true", "f-order, f-undisturbed, false",
+        "f-undisturbed, f-preemption, false", "f-delay@1ms, f-preemption, false", "f-preemption, f-delay@1ms, false",
+        "f-kill, f-power_off, false", "f-kill, f-kill-pause, true", "f-kill-pause, f-kill, false",
+        "f-kill, f-fragile-kill, true", "f-fragile-kill, f-kill, false", "f-fragile-kill, f-fragile-pause, true",
+        "f-delay@8ms, f-delay@2ms, true", "f-delay@8ms, f-delay@1ms, false", "f-delay@2ms, f-delay@250us, false",
+        "f-delay@1ms, f-delay@64ms, true", "f-delay@1ms, f-steady_delay@1ms, false"})
     void anEntryExcusesOnlyAFailureThatNeedsAtLeastAsMuch(String entry, String failure, boolean isExcused) {
         assertThat(EntryId.parse(entry).covers(EntryId.parse(failure))).isEqualTo(isExcused);
     }
 
     @Test
     void onlyTheBroadestEntriesAreNeeded() {
-        assertThat(BaselineEntry.broadest(Stream.of("f-a-b", "f-a+x", "f-c+x", "g-disturbed", "g", "g-disturbed")
+        assertThat(BaselineEntry.broadest(Stream.of("f-a-b", "f-a+x", "f-c+x", "g-disturbed", "g", "g-disturbed",
+                "h-delay@4ms", "h-delay@2ms")
                 .map(id -> BaselineEntry.parse("a.B.c :: a.Error :: id " + id).orElseThrow())))
-                .map(entry -> entry.id().orElseThrow().toString()).containsExactly("f-a+x", "f-c+x", "g");
+                .map(entry -> entry.id().orElseThrow().toString())
+                .containsExactly("h-delay@2ms", "f-a+x", "f-c+x", "g");
     }
 
     @Test

@@ -71,6 +71,15 @@ class ClosingTableTest {
     }
 
     @Test
+    void aLineForTheBaselineDoesNotNameItsModule() {
+        String entry = "Shop.sells :: java.lang.AssertionError :: id 1";
+        for (var section : List.of(Section.NEW_ENTRY, Section.REPLACEMENT)) {
+            assertThat(new ClosingTable(List.of(new SummaryRow(section, entry, 0, "").ofModule("orders"))).lines())
+                    .endsWith("  " + entry);
+        }
+    }
+
+    @Test
     void aMissedCheckIsStatedOnceWithTheLargestEstimate() {
         var lines = new ClosingTable(List.of(new SummaryRow(Section.OUT_OF_TIME, "races", "A", 0, "races: out of time"),
                 new SummaryRow(Section.OUT_OF_TIME, "races", "B", 0, "races: out of time"),

@@ -10,6 +10,10 @@ import com.networknt.schema.SpecificationVersion;
 import dev.detsim.runner.json.Json;
 import dev.detsim.runner.plan.Build;
 import dev.detsim.runner.report.ReportFile;
+import dev.detsim.runner.summary.ClosingTable;
+import dev.detsim.runner.summary.RowsFile;
+import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.summary.SummaryRow.Section;
 import dev.detsim.tests.kept.FixableBugs.Version;
 import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
@@ -100,6 +104,23 @@ class KeptResultsTest {
     void theBaselineExcusesItsFailure() {
         assertFails(SWEEP.rerun(Version.UNFIXED, Map.of()), SWEEP.failure());
         assertPasses(SWEEP.rerun(Version.UNFIXED, BASELINE));
+    }
+
+    /** The first format has no identifier, the second no suffix, and the third one suffix for all causes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"db64ceaf", "71494fe7", "4a3d661d"})
+    void anEntryThatIsTooWideExcusesItsFailureAndGetsAReplacement(String build, @TempDir Path table)
+            throws IOException {
+        System.setProperty(SummaryRow.DIRECTORY, table.toString());
+        try {
+            assertPasses(SWEEP.rerun(Version.UNFIXED, Map.of("detsim.baseline", file(build + "/baseline.txt"))));
+        } finally {
+            System.clearProperty(SummaryRow.DIRECTORY);
+        }
+        var rows = new ClosingTable(RowsFile.load(table));
+        assertThat(rows.in(Section.KNOWN)).singleElement().extracting(SummaryRow::text).asString().endsWith("outdated");
+        assertThat(rows.in(Section.REPLACEMENT)).singleElement().extracting(SummaryRow::subject).asString()
+                .endsWith("-preemption");
     }
 
     @Test

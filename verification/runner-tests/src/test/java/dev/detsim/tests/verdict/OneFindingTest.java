@@ -72,7 +72,7 @@ class OneFindingTest {
     void aStoredEntryWithoutConditionsStillMatchesAndIsMarkedAsOutdated() throws Exception {
         var build = build(home, "countsHits");
         var entries = build.withBaseline(List.of()).run().newEntries();
-        var result = build.withBaseline(entries.stream().map(entry -> entry.replace("-disturbed", "")).toList()).run();
+        var result = build.withBaseline(entries.stream().map(entry -> entry.replace("-preemption", "")).toList()).run();
         assertThat(result.expectStatus(0).section(BuildResult.KNOWN)).anyMatch(row -> row.endsWith("; outdated"));
         assertThat(result.table()).map(String::strip).containsAll(entries);
     }
