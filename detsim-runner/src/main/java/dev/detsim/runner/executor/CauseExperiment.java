@@ -63,7 +63,7 @@ final class CauseExperiment {
     List<List<Need>> causesOf(EntryId failure) {
         var given = options.plan();
         if (isCalm() && given.faults().isPresent()) {
-            return given.faults().get().isEmpty() ? List.of(List.of(hasDiskState() ? Need.DISK_STATE : Need.UNDISTURBED))
+            return given.faults().get().isEmpty() ? List.of(List.of(ofCalmRun()))
                     : ofFaults(failure, given, true);
         }
         var asRun = planWith(failure, options);
@@ -74,10 +74,15 @@ final class CauseExperiment {
         }
         var plan = withoutTurns(asRun.get());
         return planWith(failure, optionsOf(plan.struck(List.of())))
-                .map(faultless -> Stream.concat(Stream.of(List.of(ofSchedule(failure, faultless))),
-                        ofSingleKinds(failure, calm(plan), true).stream()).toList())
+                .map(faultless -> withFaultsThatSuffice(failure, ofSchedule(failure, faultless), calm(plan)))
                 .orElseGet(() -> fails(failure, calm(plan)) ? ofFaults(failure, calm(plan), true)
                         : ofFaults(failure, plan, false));
+    }
+
+    /** A run can have two bugs. If its failure needs nothing at all, every fault would seem to suffice. */
+    private List<List<Need>> withFaultsThatSuffice(EntryId failure, Need withoutFaults, RunPlan calm) {
+        return withoutFaults.equals(ofCalmRun()) ? List.of(List.of(withoutFaults))
+                : Stream.concat(Stream.of(List.of(withoutFaults)), ofSingleKinds(failure, calm, true).stream()).toList();
     }
 
     /** The cases of the fault searches are like that, and need no recording. */
@@ -87,21 +92,25 @@ final class CauseExperiment {
                 && !WakeUps.of(options.plan()).any() && options.exploration().flatMap(Exploration::schedule).isEmpty();
     }
 
-    private boolean hasDiskState() {
+    /** A plan or a search can differ from its seed in more than the schedule and the faults. */
+    private Need ofCalmRun() {
         return options.plan().settings().get(PlanSettings.Option.DISKSTATES).isPresent()
-                || options.exploration().filter(search -> search.diskStates() > 0).isPresent();
+                || options.exploration().filter(search -> search.diskStates() > 0).isPresent() ? Need.DISK_STATE
+                        : Need.UNDISTURBED;
     }
 
     private Need ofSchedule(EntryId failure, RunPlan asRun) {
+        var calm = calm(asRun);
+        if (fails(failure, calm)) {
+            return ofCalmRun();
+        } else if (WakeUps.of(asRun).any()
+                && fails(failure, calm.scheduled(calm.threads().heldUp(asRun.threads().often())))) {
+            return Need.WAKEUP;
+        }
         var all = asRun.threads().holdUps().orElse(List.of());
         var timed = all.stream().filter(delay -> delay.nanos() > 0).toList();
-        var calm = calm(asRun);
-        boolean needsTime =
-                !timed.isEmpty() && !fails(failure, delayed(asRun, all.stream().map(own -> lasting(own, 1)).toList()));
-        return (needsTime ? ofDelays(failure, calm, timed) : Optional.<Need>empty()).orElseGet(
-                () -> WakeUps.of(asRun).any()
-                        && fails(failure, calm.scheduled(calm.threads().heldUp(asRun.threads().often())))
-                        && !fails(failure, calm) ? Need.WAKEUP : Need.PREEMPTION);
+        return timed.isEmpty() || fails(failure, delayed(asRun, all.stream().map(own -> lasting(own, 1)).toList()))
+                ? Need.PREEMPTION : ofDelays(failure, calm, timed).orElse(Need.PREEMPTION);
     }
 
     private Optional<Need> ofDelays(EntryId failure, RunPlan calm, List<Delay> delays) {

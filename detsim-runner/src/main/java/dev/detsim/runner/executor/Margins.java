@@ -43,8 +43,8 @@ record Margins<T>(ToLongFunction<T> nanos, BiFunction<T, Long, T> withLength, Pr
         if (some.size() <= 1) {
             return some;
         }
-        var longer = some.subList(0, some.size() / 2);
-        var shorter = some.subList(some.size() / 2, some.size());
+        var longer = List.copyOf(some.subList(0, some.size() / 2));
+        var shorter = List.copyOf(some.subList(some.size() / 2, some.size()));
         return fails.test(longer) ? fewest(longer) : fails.test(shorter) ? fewest(shorter) : some;
     }
 

@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  * @param logs  the hash of the errors that the servers have logged, for a run with one placed fault
  */
 public record EntryId(String failure, List<Need> needs, Optional<String> logs) {
-    /** Puts the shortest margin first, and an unknown one last. */
+    /** Puts the shortest margin first, and an entry without one last. */
     static final Comparator<EntryId> BY_MARGIN = Comparator.comparingLong(
-            id -> id.needs.stream().flatMapToLong(need -> need.margin().stream()).min().orElse(Long.MAX_VALUE));
+            id -> id.needs.stream().flatMap(need -> need.margin().stream()).findFirst().orElse(Long.MAX_VALUE));
     /** Number of characters of the hash of a need. */
     private static final int SHORT_HASH = 6;
 

@@ -1,16 +1,16 @@
 package dev.detsim.runner.finding;
 
 import dev.detsim.core.plan.FaultEvent;
-import java.util.OptionalLong;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
  * One condition in the identifier of a baseline entry, such as {@code kill} or {@code delay@4ms}. Users keep identifiers, so the words must not
  * change.
  *
- * @param margin the shortest delay that has caused the failure, in microseconds; empty if the condition has no length, or that is unknown
+ * @param margin the shortest delay that has caused the failure, in microseconds; empty if the condition has no length
  */
-public record Need(String word, OptionalLong margin) {
+public record Need(String word, Optional<Long> margin) {
     /** The failure needs no preemption, delay or fault. */
     public static final Need UNDISTURBED = of("undisturbed");
     /** It needs none of those either, but other tests have run first. */
@@ -42,7 +42,7 @@ public record Need(String word, OptionalLong margin) {
     private static final Pattern PLACED = Pattern.compile("[0-9a-f]{6}");
 
     private static Need of(String word) {
-        return new Need(word, OptionalLong.empty());
+        return new Need(word, Optional.empty());
     }
 
     /** Returns the need of a kind of fault. */
@@ -59,7 +59,7 @@ public record Need(String word, OptionalLong margin) {
 
     /** Returns a copy with a margin. */
     public Need lasting(long micros) {
-        return new Need(word, OptionalLong.of(micros));
+        return new Need(word, Optional.of(micros));
     }
 
     /** Returns whether it is the hash of a fault that the search by call site has placed. */
@@ -75,12 +75,12 @@ public record Need(String word, OptionalLong margin) {
             return true;
         }
         return word.equals(other.word) && (margin.isEmpty() || other.margin.isEmpty()
-                || other.margin.getAsLong() * MARGIN_TOLERANCE > margin.getAsLong());
+                || other.margin.get() * MARGIN_TOLERANCE > margin.get());
     }
 
     @Override
     public String toString() {
-        long micros = margin.orElse(0);
+        long micros = margin.orElse(0L);
         return margin.isEmpty() ? word
                 : word + "@" + (micros % MICROS_PER_MILLI == 0 ? micros / MICROS_PER_MILLI + "ms" : micros + "us");
     }

@@ -22,7 +22,7 @@ class BaselineCauseTest {
     @ParameterizedTest
     @CsvSource({"delayThenRace, delay@[12]ms, preemption", "raceThenDelay, preemption, delay@[12]ms",
         "marginShrinks, delay@32ms, delay@[12]ms", "inputThenRace, undisturbed, preemption", "killThenPause, kill, pause@128ms",
-        "leaseShrinks, pause@1024ms, pause@(16|32)ms"})
+        "wakeupThenRace, wakeup, preemption", "leaseShrinks, pause@1024ms, pause@(16|32)ms"})
     void anotherCauseNeedsItsOwnEntry(String test, String accepted, String other) throws Exception {
         var entries = build(test).withBaseline(List.of()).run().newEntries();
         var build = build(test).with("base=1000").withBaseline(entries);
@@ -52,10 +52,10 @@ class BaselineCauseTest {
     }
 
     @Test
-    void aBudgetAndShardsJudgeAlike() throws Exception {
+    void aBudgetForksAndShardsJudgeAlike() throws Exception {
         String test = "delayThenRace";
         var build = build(test).acceptingFailures();
-        build.with("budget=1m").run().expect(test, PASSED);
+        build.with("budget=1m", "forks=1").run().expect(test, PASSED);
         build.with("budget=1m").runEdited().expect(test, FAILED);
         for (boolean isEdited : List.of(false, true)) {
             var sharded = build.with("shards=2", "results=" + home.resolve("results-" + isEdited));
@@ -63,6 +63,17 @@ class BaselineCauseTest {
             run(sharded.with("shard=1"), isEdited);
             run(sharded.with("shard=merge"), isEdited).expect(test, isEdited ? FAILED : PASSED);
         }
+    }
+
+    @Test
+    void theShardsOfAFaultSearchStoreTheirKnownFailures() throws Exception {
+        var sharded = Build.of(home, SimulationSamples.class, "staleLock").with("enumerate=faults").acceptingFailures()
+                .with("shards=2", "results=" + home.resolve("results"));
+        sharded.with("shard=0").run().expectStatus(0);
+        sharded.with("shard=1").run().expectStatus(0);
+
+        assertThat(sharded.with("shard=merge").run().expect("staleLock", PASSED).section(BuildResult.KNOWN))
+                .singleElement().asString().contains("-kill");
     }
 
     @Test

@@ -74,6 +74,22 @@ class CauseSamples {
         assertEquals(sim.seed() % 10 == 0 ? 11 : 10, count.get());
     }
 
+    @Simulation(delays = Delays.ALWAYS)
+    void wakeupThenRace() throws InterruptedException {
+        var isDone = new AtomicBoolean();
+        var waiter = Thread.currentThread();
+        Thread.ofPlatform().start(() -> {
+            for (long end = System.nanoTime() + 60_000_000_000L; System.nanoTime() < end;) {
+                LockSupport.parkNanos(end - System.nanoTime());
+            }
+            isDone.set(true);
+            LockSupport.unpark(waiter);
+        });
+        LockSupport.park();
+        join(startAdding(isEdited));
+        assertEquals(10, isDone.get() ? count.get() : 0);
+    }
+
     /** A kill makes the server start twice, and a pause makes it miss a tick. */
     private boolean isHarmed(Sim sim, boolean mindsKills, Duration lease) throws InterruptedException {
         var isLate = new AtomicBoolean();
