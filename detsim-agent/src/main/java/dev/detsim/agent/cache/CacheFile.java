@@ -61,8 +61,11 @@ public final class CacheFile {
     public static void store(Path file, byte[] bytes) throws IOException {
         Path temporary = file.resolveSibling(
                 file.getFileName() + "." + ProcessHandle.current().pid() + "-" + System.nanoTime() + ".tmp");
-        Files.write(temporary, bytes);
-        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+        try {
+            Files.move(Files.write(temporary, bytes), file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(temporary); // It would keep a full disk full.
+        }
     }
 
     /** Deletes the least recently modified files whose names begin with {@code prefix}, until the rest have at most so many bytes. */

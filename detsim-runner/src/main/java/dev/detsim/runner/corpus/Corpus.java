@@ -5,11 +5,11 @@ import dev.detsim.core.plan.PlanText;
 import dev.detsim.runner.report.SeedReport;
 import dev.detsim.runner.sweep.FileNames;
 import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.sweep.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.LocalDate;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -140,12 +139,11 @@ public final class Corpus {
         var whole = plan.toAbsolutePath();
         try {
             Files.createDirectories(whole.getParent());
-            var part = whole.resolveSibling(UUID.randomUUID() + ".part");
-            Files.writeString(part, text);
-            Files.move(part, whole, StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.write(whole, text);
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "detsim.corpus: cannot write the plan [%s]; check the permissions of its directory".formatted(plan),
+                    "detsim.corpus: cannot write the plan [%s]; check the permissions and the free space of its directory"
+                            .formatted(plan),
                     e);
         }
     }

@@ -8,6 +8,7 @@ import dev.detsim.core.plan.SavedPlan;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Fingerprints;
 import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.sweep.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ public final class SearchMemory {
 
     private void write(Path file, String text) {
         try {
-            Files.writeString(file, text);
+            WholeFile.write(file, text);
         } catch (IOException e) {
             trial.print("detsim: warning: cannot write [%s], so the next build repeats this search".formatted(file));
         }

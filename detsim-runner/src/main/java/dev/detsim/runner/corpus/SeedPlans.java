@@ -7,6 +7,7 @@ import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Explanation;
 import dev.detsim.runner.report.FailureFiles;
+import dev.detsim.runner.sweep.WholeFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ public final class SeedPlans {
                 .filter(_ -> finding.origin() instanceof Occurrence.Seed && run.steps() > 0);
         try {
             if (file.isPresent() && !(trial.settings().mode().isReplay() && KeptPlan.states(file.get(), run))) {
-                Files.writeString(file.get(), KeptPlan.text(trial, explanation, unshrunk));
+                WholeFile.write(file.get(), KeptPlan.text(trial, explanation, unshrunk));
             }
         } catch (IOException e) {
             trial.warn("cannot save the plan of this seed for its replays: " + e);

@@ -9,6 +9,7 @@ import dev.detsim.runner.report.StageGap.Reason;
 import dev.detsim.runner.shrink.NoResultException;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.TimeShare;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -78,6 +79,10 @@ final class Stages {
             return body.get();
         } catch (NoResultException e) {
             return otherwise.apply(String.valueOf(e.getMessage()));
+        } catch (UncheckedIOException e) {
+            String problem = "%s (%s)".formatted(e.getMessage(), e.getCause());
+            trial.warn("detsim could not explain this failure in full: " + problem);
+            return otherwise.apply(note(Reason.ERROR, "detsim failed with " + problem).text());
         } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
             trial.warn("detsim could not explain this failure in full. Please report this error in the stage [%s]:"
                     .formatted(next));

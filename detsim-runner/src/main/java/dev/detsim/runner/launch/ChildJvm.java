@@ -133,10 +133,8 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
         if (BUILD.filter(build -> !build.isAlive()).isPresent()) {
             throw new IllegalStateException("the build that started these tests has ended");
         }
-        var file = Files.createTempFile("detsim", ".args");
+        var file = argumentFile(Stream.concat(tuning.stream(), command.stream().skip(1)).toList());
         try {
-            Files.write(file, NativeEncoding.encode(JvmArguments
-                    .file(Stream.concat(tuning.stream(), command.stream().skip(1)).toList())));
             var builder = new ProcessBuilder(new ArrayList<>(List.of(command.get(0), "@" + file)));
             builder.command().addAll(main);
             builder.command().add(file.toString());
@@ -148,6 +146,21 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
         } catch (IOException e) {
             Files.deleteIfExists(file);
             throw e;
+        }
+    }
+
+    private static Path argumentFile(List<String> arguments) throws IOException {
+        Path file = null;
+        try {
+            file = Files.createTempFile("detsim", ".args");
+            return Files.write(file, NativeEncoding.encode(JvmArguments.file(arguments)));
+        } catch (IOException e) {
+            if (file != null) {
+                Files.deleteIfExists(file);
+            }
+            throw new IOException(("cannot start a JVM for simulations: expected a writable directory with free space in"
+                    + " [%s] (%s). Free some space, or set java.io.tmpdir to another directory")
+                    .formatted(System.getProperty("java.io.tmpdir"), e.getMessage()), e);
         }
     }
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class OutputBoundaryTest {
     private static final Pattern OUTPUT = Pattern.compile("java\\.lang\\.System\\.(out|err)"
             + "|java\\.nio\\.file\\.Files\\.(write|writeString|newOutputStream|newBufferedWriter)"
+            + "|dev\\.detsim\\.runner\\.sweep\\.WholeFile\\.write"
             + "|java\\.nio\\.channels\\.FileChannel\\.write|java\\.io\\.(FileOutputStream|FileWriter|RandomAccessFile)\\.<init>");
 
     /** They mask, or get text from {@code Plain}, {@code Json}, {@code MaskedOutput}, an event format or {@code Codec.masked}. */
@@ -26,7 +27,8 @@ class OutputBoundaryTest {
             "SharedOutput",
             "Surroundings", "TraceViewer", "UnitWriter");
     /** Only the stated failure of a plan quotes the program, and {@code StatedFailure} masks it. */
-    private static final List<String> PLANS = List.of("Corpus", "KeptPlan", "PlanFile", "SeedPlans", "WorldRun");
+    private static final List<String> PLANS =
+            List.of("Corpus", "KeptPlan", "PlanFile", "SeedPlans", "WholeFile", "WorldRun");
     /** They print detsim's own words, or results that another class has masked. */
     private static final List<String> NO_DATA = List.of("Agents", "BuildMemory", "ChildJvm", "Connection", "DaemonLog",
             "DaemonMain", "Daemons", "Execution",

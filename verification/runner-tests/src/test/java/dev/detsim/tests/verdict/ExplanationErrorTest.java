@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,11 +28,24 @@ class ExplanationErrorTest {
                 .contains("order 7 is missing");
     }
 
+    @Test
+    void aFullDiskIsNotCalledABugOfDetsim() throws Exception {
+        var result = Build.of(home, Samples.class, "failsOnAFullDisk").run().expect("failsOnAFullDisk", FAILED);
+
+        assertThat(result.console()).contains("order 7 is missing", "could not explain this failure in full: cannot write",
+                "No space left on device").doesNotContain("Please report");
+    }
+
     static class Samples {
+        @Simulation(seeds = 1)
+        void failsOnAFullDisk() {
+            throw new BreaksReplay(true);
+        }
+
         @Simulation(seeds = 3)
         void fails(Sim sim) {
             if (sim.seed() == 1) {
-                throw new BreaksReplay();
+                throw new BreaksReplay(false);
             }
         }
     }
@@ -39,14 +54,20 @@ class ExplanationErrorTest {
     private static final class BreaksReplay extends AssertionError {
         private static final long serialVersionUID = 1L;
 
-        BreaksReplay() {
+        private final boolean isDiskFull;
+
+        BreaksReplay(boolean isDiskFull) {
             super("order 7 is missing");
+            this.isDiskFull = isDiskFull;
         }
 
         @Override
         public StackTraceElement[] getStackTrace() {
             if (StackWalker.getInstance().walk(
                     frames -> frames.anyMatch(frame -> frame.getClassName().endsWith(".Replayer")))) {
+                if (isDiskFull) {
+                    throw new UncheckedIOException("cannot write", new IOException("No space left on device"));
+                }
                 throw new NoClassDefFoundError("Replay");
             }
             return super.getStackTrace();
