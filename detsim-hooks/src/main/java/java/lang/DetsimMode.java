@@ -26,6 +26,7 @@ public final class DetsimMode {
     /** Head of a class initialiser. */
     @CallerSensitive
     public static void enterInitializer(String className) {
+        DetsimProject.initializing(className);
         DetsimWorld w = DetsimWorld.current();
         if (w != null && DetsimLoaders.isOfProcess(Reflection.getCallerClass())) {
             enterStep();
@@ -38,6 +39,7 @@ public final class DetsimMode {
     /** End of a class initialiser: of this class, or null if its class file is too old to name it. */
     @CallerSensitive
     public static void exitInitializer(Class<?> type) {
+        DetsimProject.initialized(type);
         DetsimWorld w = DetsimWorld.current();
         boolean ofProcess = w != null && DetsimLoaders.isOfProcess(Reflection.getCallerClass());
         if (ofProcess) {

@@ -1,10 +1,15 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.ref.WeakReference;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import jdk.internal.loader.URLClassPath;
 import jdk.internal.misc.Unsafe;
@@ -25,8 +30,12 @@ public final class DetsimProject {
     static @Nullable ClassLoader loader;
     /** The prototypes of the holders of that loader's classes. */
     static @Nullable DetsimHolders holders;
+    /** Gets the name of each property that a world reads in an initializer or in one step; null in a JVM that serves only one build. */
+    static @Nullable Consumer<String> properties;
     private static Predicate<String> isOwned = name -> false;
     private static volatile @Nullable String obstacle;
+    /** Tells for each library class with a note whether the running build has yet to call it. */
+    private static boolean[] isUnused = new boolean[0];
 
     private DetsimProject() {
     }
@@ -39,8 +48,81 @@ public final class DetsimProject {
         /** Starts a build whose own classes are in these packages. */
         void begin(Set<String> packages);
 
-        /** Forgets the classes of the build. */
+        /** Notes that the calling thread starts the initializer of a class. */
+        void initializing(String name);
+
+        /** Notes the end of that initializer. */
+        void initialized(Class<?> type);
+
+        /** Notes a build's first call of a library class with a note. */
+        void uses(int index);
+
+        /** Forgets the classes of the build, and resets those that all worlds share. */
         void end();
+    }
+
+    /** Start of a class initializer. Those of the JDK are of no interest, and can run while the agent loads its own classes. */
+    public static void initializing(String name) {
+        Agent listener = agent;
+        if (loader != null && listener != null && !name.startsWith("java")) {
+            DetsimMode.enterReal();
+            try {
+                listener.initializing(name);
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** End of a class initializer; the type is null if its class file is too old to name it. */
+    public static void initialized(@Nullable Class<?> type) {
+        Agent listener = agent;
+        if (loader != null && listener != null && type != null && type.getClassLoader0() != null) {
+            DetsimMode.enterReal();
+            try {
+                listener.initialized(type);
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** Start of each method of a library class with a note in {@link DetsimClasses#gaps}. */
+    public static void uses(int index) {
+        Agent listener = index < isUnused.length && isUnused[index] ? agent : null;
+        if (listener != null) {
+            DetsimMode.enterReal();
+            try {
+                listener.uses(index);
+                isUnused[index] = false;
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** Makes the next call of each of so many classes reach {@link Agent#uses}. No simulation may be running. */
+    public static void awaitUses(int classes) {
+        isUnused = new boolean[classes];
+        Arrays.fill(isUnused, true);
+    }
+
+    /** Passes the paths of the files that code reads or looks for, lists, or opens for writing. See {@link DetsimLookupHooks}. */
+    public static void watchFiles(Consumer<String> reads, Consumer<String> listings, Consumer<String> writes) {
+        DetsimLookupHooks.listen(reads, listings, writes);
+    }
+
+    /** Passes the names of the properties that a world reads in an initializer or in one step. */
+    public static void watchProperties(Consumer<String> reads) {
+        properties = reads;
+    }
+
+    /** Sets the permissions that new files of this JVM, and of the programs that it starts, do not get. */
+    @SuppressWarnings("restricted")
+    public static void setUmask(int mask) throws Throwable {
+        Linker linker = Linker.nativeLinker();
+        linker.downcallHandle(linker.defaultLookup().findOrThrow("umask"),
+                FunctionDescriptor.ofVoid(ValueLayout.JAVA_INT)).invokeExact(mask);
     }
 
     /** Creates the loader for the classes whose binary names match. */
@@ -99,6 +181,11 @@ public final class DetsimProject {
         } finally {
             DetsimMode.exitReal();
         }
+    }
+
+    /** Returns whether a simulated process has created a class loader, whose classes then end with the run. */
+    public static boolean isOfProcess(@Nullable ClassLoader created) {
+        return DetsimLoaders.isOfProcess(created);
     }
 
     /** Returns whether the build's loader has defined a class. */

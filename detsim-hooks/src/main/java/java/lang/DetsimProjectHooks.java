@@ -5,6 +5,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.security.ProtectionDomain;
+import java.util.function.Consumer;
 import jdk.internal.misc.Unsafe;
 
 /** The hooks that make the loader of a {@link DetsimProject} look like the system class loader. Without such a loader, they change nothing. */
@@ -113,6 +114,25 @@ public final class DetsimProjectHooks {
     public static Module realModule(Class<?> type) {
         Module visible = type.getModule();
         return DetsimProject.has(type) && !visible.isNamed() ? type.getClassLoader0().getUnnamedModule() : visible;
+    }
+
+    /** Head of {@code System.getProperty} and {@code Security.getProperty}. */
+    public static void readsProperty(@Nullable String name) {
+        Consumer<String> listener = DetsimProject.properties;
+        DetsimWorld world = listener == null ? null : DetsimWorld.current();
+        if (listener != null && world != null && name != null && world.isInitializing()) {
+            DetsimMode.enterReal();
+            try {
+                listener.accept(name);
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** Head of {@code System.getProperty} with a default value. */
+    public static void readsPropertyOrDefault(@Nullable String name, @Nullable String otherwise) {
+        readsProperty(name);
     }
 
     /** Returns a message of the JVM as it reads if both classes that it names have one loader. */

@@ -1,12 +1,18 @@
 package dev.detsim.agent.start;
 
 import dev.detsim.agent.classfile.ApiCalls;
+import dev.detsim.agent.classfile.ClassOutline;
 import dev.detsim.agent.statics.StaticsTransformer;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Forgets what the agent knows of the project's classes when a build ends, and notes the classes of libraries that rule out a further build. */
+/**
+ * Forgets what the agent knows of the project's classes when a build ends, and resets what the build has left in libraries. It also notes the
+ * classes of libraries that rule out a further build.
+ */
 final class ProjectClasses implements DetsimProject.Agent {
     private final StaticsTransformer statics;
     private final Predicate<String> isSharedOnRequest;
@@ -14,6 +20,9 @@ final class ProjectClasses implements DetsimProject.Agent {
     private volatile Set<String> packages = Set.of();
     /** The binary names of the project's classes that the running build has loaded. */
     private final Set<String> loaded = ConcurrentHashMap.newKeySet();
+    /** Both are null in a JVM that serves only one build. */
+    private volatile @Nullable SharedStatics shared;
+    private volatile @Nullable LibraryNotes notes;
 
     /** Creates the record of a JVM; {@code isSharedOnRequest} tests an internal name against {@code detsim.share}. */
     ProjectClasses(StaticsTransformer statics, Predicate<String> isSharedOnRequest, Runnable stopWatching) {
@@ -33,12 +42,78 @@ final class ProjectClasses implements DetsimProject.Agent {
     @Override
     public void begin(Set<String> own) {
         packages = Set.copyOf(own);
+        if (shared == null) {
+            notes = new LibraryNotes(DetsimClasses.gaps);
+            shared = new SharedStatics(this::isSharedLibrary);
+        }
+    }
+
+    private boolean isSharedLibrary(String name) {
+        return !isOfDetsim(name) && statics.isKept(name) && !DetsimClasses.early.contains(name) && !isOfProject(name);
+    }
+
+    private static boolean isOfDetsim(String name) {
+        return name.startsWith("dev/detsim/") || name.startsWith("java/");
+    }
+
+    /** Returns null if the class is not shared, or if this JVM serves no further build. */
+    private @Nullable SharedStatics sharedWith(String name) {
+        SharedStatics all = shared;
+        return all != null && !isOfDetsim(name) && DetsimProject.obstacle() == null && all.has(name) ? all : null;
+    }
+
+    @Override
+    public void initializing(String name) {
+        SharedStatics all = sharedWith(name.replace('.', '/'));
+        if (all != null) {
+            all.initializing();
+        }
+    }
+
+    @Override
+    public void initialized(Class<?> type) {
+        SharedStatics all = sharedWith(type.getName().replace('.', '/'));
+        if (all != null) {
+            all.initialized(type);
+        }
+    }
+
+    @Override
+    public void uses(int index) {
+        Objects.requireNonNull(notes).repeat(index);
+    }
+
+    /** Takes a class that the agent does not rewrite, such as one of Byte Buddy. Returns what a daemon needs instead, or null. */
+    @SuppressWarnings("ReferenceEquality")
+    byte @Nullable [] ofExcluded(@Nullable ClassLoader loader, String name, byte[] classFile) {
+        SharedStatics all = sharedWith(name);
+        if (all == null || loader != ClassLoader.getSystemClassLoader()) {
+            return null;
+        }
+        all.loading(name);
+        return ClassOutline.of(classFile).method("<clinit>", "()V").isEmpty() ? null
+                : DaemonCalls.aroundInitializer(name, classFile);
+    }
+
+    /** Takes a class outside the JDK and its rewritten form, or null if it has none. Returns the form that a daemon needs. */
+    byte @Nullable [] ofRewritten(@Nullable ClassLoader loader, String name, byte[] classFile,
+            byte @Nullable [] rewritten) {
+        LibraryNotes all = notes;
+        if (all == null || isOfProject(name) || DetsimProject.isOfProcess(loader)) {
+            return rewritten;
+        }
+        byte[] watched = all.watched(name, rewritten == null ? classFile : rewritten);
+        return watched == null ? rewritten : watched;
     }
 
     /** Takes the internal name of each class outside the JDK, and its calls of detsim's API. */
     void loading(String name, ApiCalls calls) {
         if (packages.isEmpty()) {
             return;
+        }
+        SharedStatics all = sharedWith(name);
+        if (all != null) {
+            all.loading(name);
         }
         if (isOfProject(name)) {
             loaded.add(name.replace('/', '.'));
@@ -60,12 +135,13 @@ final class ProjectClasses implements DetsimProject.Agent {
     @Override
     public void end() {
         stopWatching.run();
+        Objects.requireNonNull(shared).reset();
         if (!statics.forget(this::isOfProject)) {
             DetsimProject.retire("a library referred to a class of the project");
         }
         DetsimClasses.buggifyPlaces.clear();
         DetsimClasses.assertions.clear();
-        DetsimClasses.gaps.removeIf(note -> startsWithLoadedClass(note.substring(note.indexOf('\n') + 1)));
+        DetsimProject.awaitUses(Objects.requireNonNull(notes).endBuild());
         DetsimClasses.siteNames.removeIf(this::startsWithLoadedClass);
         loaded.clear();
     }

@@ -114,7 +114,11 @@ final class Rewriting implements ClassFileTransformer {
                 return null;
             }
         }
-        if (module == null || Exclusions.contains(name) || ClassPath.isForeign(module)) {
+        if (Exclusions.contains(name)) {
+            ProjectClasses classes = project;
+            return classes == null ? null : classes.ofExcluded(loader, name, classFile);
+        }
+        if (module == null || ClassPath.isForeign(module)) {
             return null;
         }
         try {
@@ -205,6 +209,7 @@ final class Rewriting implements ClassFileTransformer {
         byte[] made = withBodies(module, name, redefined, changed == null ? more : changed, classFile);
         WatchedFields fields = watched;
         byte[] result = fields == null ? made : fields.told(from, classFile, made);
+        result = classes == null ? result : classes.ofRewritten(from.loader(), name, classFile, result);
         return result == null ? null : log.changed(name, result);
     }
 

@@ -2,6 +2,7 @@ package dev.detsim.core.build;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -13,7 +14,10 @@ import java.util.function.BooleanSupplier;
  */
 public final class PerBuild {
     private static final List<Runnable> RESETS = new CopyOnWriteArrayList<>();
-    private static final List<BooleanSupplier> CONDITIONS = new CopyOnWriteArrayList<>();
+    private static final List<Condition> CONDITIONS = new CopyOnWriteArrayList<>();
+
+    private record Condition(String subject, BooleanSupplier isUpToDate) {
+    }
 
     private PerBuild() {
     }
@@ -37,14 +41,15 @@ public final class PerBuild {
         RESETS.add(reset);
     }
 
-    /** Registers a condition without which this JVM must serve no further build. */
-    public static void require(BooleanSupplier isUpToDate) {
-        CONDITIONS.add(isUpToDate);
+    /** Registers a condition without which this JVM must serve no further build. The subject names what may change. */
+    public static void require(String subject, BooleanSupplier isUpToDate) {
+        CONDITIONS.add(new Condition(subject, isUpToDate));
     }
 
-    /** Returns whether all conditions hold. */
-    public static boolean isUpToDate() {
-        return CONDITIONS.stream().allMatch(BooleanSupplier::getAsBoolean);
+    /** Describes the first condition that no longer holds. */
+    public static Optional<String> change() {
+        return CONDITIONS.stream().filter(condition -> !condition.isUpToDate().getAsBoolean()).findFirst()
+                .map(condition -> condition.subject() + " has changed");
     }
 
     /** Resets all registered state. No simulation may be running. */

@@ -36,7 +36,8 @@ final class ProgramLoader extends URLClassLoader implements Supplier<String> {
         super(classPath.stream().map(ProgramLoader::url).toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
         this.classPath = classPath;
         fingerprint = fingerprint(classPath);
-        PerBuild.require(() -> classPath.stream().allMatch(Files::isReadable) && fingerprint(classPath) == fingerprint);
+        PerBuild.require("the class path of a node",
+                () -> classPath.stream().allMatch(Files::isReadable) && fingerprint(classPath) == fingerprint);
     }
 
     /** That of a class path, of jars and directories of the machine that the simulation runs on. */

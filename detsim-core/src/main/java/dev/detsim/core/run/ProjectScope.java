@@ -7,6 +7,7 @@ import java.lang.ref.WeakReference;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The life of the project's classes during one build, in a JVM that may serve further builds. No simulation may run when it opens or closes. */
@@ -33,6 +34,28 @@ public final class ProjectScope {
             throw new IllegalStateException("this JDK cannot create a class loader for the project", e);
         }
         return new ProjectScope(packages);
+    }
+
+    /**
+     * Passes on the paths of the files that code reads or looks for, lists, or opens for writing. The listeners run on the calling thread,
+     * outside of any simulation. They do not hear of the lookups whose results end with a simulated process.
+     */
+    public static void watchFiles(Consumer<String> reads, Consumer<String> listings, Consumer<String> writes) {
+        DetsimProject.watchFiles(reads, listings, writes);
+    }
+
+    /** Passes on the names of the system and security properties that a world reads for the whole JVM, in the same way. */
+    public static void watchProperties(Consumer<String> reads) {
+        DetsimProject.watchProperties(reads);
+    }
+
+    /** Sets the umask of this JVM's process. */
+    public static void setUmask(int mask) {
+        try {
+            DetsimProject.setUmask(mask);
+        } catch (Throwable e) {
+            throw new IllegalStateException("this JDK cannot call umask", e);
+        }
     }
 
     /** Notes that the running build has left something that a later one could see. */

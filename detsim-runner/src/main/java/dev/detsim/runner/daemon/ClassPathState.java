@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.security.cert.Certificate;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -29,8 +28,6 @@ import java.util.zip.ZipFile;
  * and the JDK may remember what they have read from a resource, so resources count too.
  */
 final class ClassPathState {
-    /** A larger resource is compared by its date. Builds copy resources again, so the others are compared by their content. */
-    private static final long LARGEST_READ = 1 << 20;
     private static final String CLASS = ".class";
 
     private final List<Path> classPath;
@@ -39,6 +36,7 @@ final class ClassPathState {
     private final Set<String> ofLibraries = new HashSet<>();
     private final Set<String> packages = new TreeSet<>();
     private final Map<Path, String> versions;
+    private final List<Path> classFiles = new ArrayList<>();
 
     /**
      * Reads the current state.
@@ -93,6 +91,11 @@ final class ClassPathState {
         return packages;
     }
 
+    /** Returns the files of those classes that are in directories, as of the last comparison. */
+    List<Path> classFiles() {
+        return classFiles;
+    }
+
     /** Returns the first difference from the files as they are now. */
     Optional<String> change() throws IOException {
         var found = new TreeSet<String>();
@@ -106,15 +109,16 @@ final class ClassPathState {
 
     private Map<Path, String> versions(Set<String> foundPackages) throws IOException {
         var all = new TreeMap<Path, String>();
+        classFiles.clear();
         for (var file : otherFiles) {
-            all.put(file, stamp(file));
+            all.put(file, FileVersions.stamp(file));
         }
         for (var entry : classPath) {
             if (Files.isDirectory(entry)) {
                 all.put(entry, "directory");
                 addDirectory(entry, all, foundPackages);
             } else {
-                all.put(entry, stamp(entry));
+                all.put(entry, FileVersions.stamp(entry));
             }
         }
         return all;
@@ -128,24 +132,13 @@ final class ClassPathState {
                 String name = root.relativize(file).toString().replace(File.separatorChar, '/');
                 if (isClass(name) && isOfProject(packageOf(name))) {
                     foundPackages.add(packageOf(name));
-                } else if (isClass(name) || Files.size(file) > LARGEST_READ) {
-                    all.put(file, stamp(file));
+                    classFiles.add(file);
+                } else if (isClass(name)) {
+                    all.put(file, FileVersions.stamp(file));
                 } else if (!name.startsWith("detsim/")) {
-                    var sum = new CRC32();
-                    sum.update(Files.readAllBytes(file));
-                    all.put(file, Files.size(file) + " " + sum.getValue());
+                    all.put(file, FileVersions.content(file));
                 }
             }
         }
-    }
-
-    private static String stamp(Path file) throws IOException {
-        if (!Files.exists(file)) {
-            return "absent";
-        }
-        var attributes = Files.readAttributes(file, BasicFileAttributes.class);
-        return attributes.fileKey()
-                + (attributes.isDirectory() ? ""
-                        : " " + attributes.size() + " " + attributes.lastModifiedTime().toInstant());
     }
 }

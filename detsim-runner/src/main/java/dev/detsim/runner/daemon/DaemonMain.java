@@ -7,7 +7,6 @@ import dev.detsim.core.run.RewrittenClasses;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.jvm.Loaders;
 import dev.detsim.runner.launch.DaemonDirectory;
-import dev.detsim.runner.launch.DaemonKey;
 import dev.detsim.runner.launch.Daemons;
 import dev.detsim.runner.launch.HostMain;
 import dev.detsim.runner.launch.HostMessage;
@@ -40,15 +39,22 @@ public final class DaemonMain {
     private final String name;
     private final String workFile;
     private final ClassPathState classPath;
-    private @Nullable DaemonKey key;
+    private final Readers readers = new Readers();
+    private final RememberedFiles files = RememberedFiles.watch(readers);
+    private final RememberedProperties properties = new RememberedProperties(readers::mayRemember);
+    /** The settings of the latest build; null before the first. */
+    private HostMessage.@Nullable Hello latest;
 
     private DaemonMain(String workFile, DaemonDirectory directory, String name) throws IOException {
         this.workFile = workFile;
         this.directory = directory;
         this.name = name;
         classPath = new ClassPathState(Loaders.classPath(ClassLoader.getSystemClassLoader()).map(Path::of).toList(),
-                List.of(Path.of(System.getProperty("java.home"), "lib", "modules"), Path.of("").toAbsolutePath()),
+                List.of(Path.of(System.getProperty("java.home"), "lib", "modules"), Path.of("").toAbsolutePath(),
+                        Path.of("/etc/localtime")),
                 ProjectScope::canReload);
+        readers.setProject(classPath.packages());
+        ProjectScope.watchProperties(properties::read);
     }
 
     /** Takes the file of a {@link WorkLength}, the {@link DaemonDirectory}, the start of its socket's name, and the JVM's argument file. */
@@ -84,13 +90,17 @@ public final class DaemonMain {
         var descriptor = descriptorOf(build);
         var server = new HostServer(new FileInputStream(descriptor), new FileOutputStream(descriptor));
         var hello = server.awaitHello().orElse(null);
-        boolean isFirst = key == null;
+        boolean isFirst = latest == null;
         var refusal = hello == null || isFirst ? Optional.<String>empty() : whyOutdated(hello);
         server.answerHello(refusal);
         if (hello == null || refusal.isPresent()) {
             return Optional.empty();
         }
-        key = hello.key();
+        if (latest != null && latest.umask() != hello.umask()) {
+            ProjectScope.setUmask(hello.umask());
+        }
+        latest = hello;
+        long start = System.currentTimeMillis();
         var settings = BuildSettings.apply(hello);
         var scope = ProjectScope.open(classPath.packages());
         HostMain.serve(server);
@@ -105,6 +115,8 @@ public final class DaemonMain {
         if (isFirst) {
             WorkLength.recordNow(workFile);
         }
+        files.endBuild();
+        properties.endBuild(classPath.classFiles(), start);
         RewrittenClasses.store();
         scope.close();
         if (mustEnd(ProjectScope.obstacle(), hello) || mustEnd(leak(scope), hello) || usesTooMuchMemory()) {
@@ -115,9 +127,12 @@ public final class DaemonMain {
     }
 
     private Optional<String> whyOutdated(HostMessage.Hello build) throws IOException {
-        return !build.key().equals(key) ? Optional.of("the settings have changed")
-                : classPath.change().or(() -> Optional.of("the class path of a node has changed")
-                        .filter(_ -> !PerBuild.isUpToDate()));
+        if (latest == null || !build.key().equals(latest.key())) {
+            return Optional.of("the settings have changed");
+        }
+        boolean hasSameTests = build.noteFile().equals(latest.noteFile());
+        return classPath.change().or(files::change).or(() -> properties.change(classPath.classFiles(), hasSameTests))
+                .or(PerBuild::change);
     }
 
     private static Optional<String> leak(ProjectScope closed) throws InterruptedException {

@@ -6,9 +6,10 @@
  *
  * <ol>
  * <li>A daemon serves only builds with its {@link dev.detsim.runner.launch.DaemonKey} and its {@link ClassPathState}. They differ in nothing
- * but the project's class files and the runner's options.
- * <li>After a build, it drops the project's classes and resets detsim's own state. The static fields of libraries belong to simulated
- * processes anyway.
+ * but the project's class files, the runner's options and the umask. The {@link RememberedFiles} and the
+ * {@link RememberedProperties} must not change either.
+ * <li>After a build, it drops the project's classes, and resets detsim's own state and the static fields of shared libraries such as JUnit.
+ * The static fields of other libraries belong to simulated processes anyway.
  * <li>It ends if a build has left anything else. {@link dev.detsim.core.run.ProjectScope} knows the usual causes, such as mocks and native
  * libraries, and the garbage collector shows whether anything still refers to the project.
  * </ol>

@@ -19,7 +19,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The directory through which builds find daemons. Only its owner can enter it.
+ * The directory through which builds find daemons. Only its owner can enter it. Hosts and containers can share a home, but neither sockets nor
+ * process IDs, so each {@linkplain ProcessState#machine machine} has its own directory.
  *
  * <ul>
  * <li>{@code KEY-TUNING-PID} is the socket of an idle daemon. A busy daemon has none, and an idle one ends when its socket is deleted.
@@ -31,10 +32,12 @@ import java.util.stream.Stream;
 public record DaemonDirectory(Path path) {
     /** Maximum number of idle daemons of a user. */
     public static final int MOST_IDLE = 3;
-    /** Maximum number of bytes in the path. That of a socket can have 103 on macOS, and its name needs up to 26. */
+    /** Maximum number of bytes in the path of the parent. That of a socket can have 103 on macOS, and the names of the machine and the socket need 27. */
     private static final int LONGEST_PATH = 76;
     private static final String NOTE = "note-";
     private static final Duration NOTE_LIFETIME = Duration.ofHours(1);
+    /** The time after which the unused directory of another machine is deleted. A machine gets a new one whenever it boots. */
+    private static final Duration MACHINE_LIFETIME = Duration.ofDays(7);
     private static final String OWNER_ONLY = "rwx------";
 
     /** Returns the user's directory, which is created if necessary; empty if there is no private place for sockets. */
@@ -42,8 +45,14 @@ public record DaemonDirectory(Path path) {
         var runtime = Path.of(environment.getOrDefault("XDG_RUNTIME_DIR", ""));
         var path = runtime.isAbsolute() && Files.isDirectory(runtime) ? Optional.of(runtime.resolve("detsim"))
                 : CacheHome.of(environment, System.getProperty("user.home")).map(cache -> cache.resolve("daemons"));
-        return path.isPresent() && isPrivate(path.get()) ? Optional.of(new DaemonDirectory(path.get()))
-                : Optional.empty();
+        return path.filter(DaemonDirectory::isPrivate)
+                .map(parent -> parent.resolve(digits(ProcessState.machine().hashCode(), 5)))
+                .filter(own -> own.toFile().mkdir() || Files.isDirectory(own)).map(DaemonDirectory::new);
+    }
+
+    /** Returns a name of at most the given length for a hash. */
+    static String digits(int hash, int length) {
+        return Integer.toString(Math.floorMod(hash, (int) Math.pow(Character.MAX_RADIX, length)), Character.MAX_RADIX);
     }
 
     private static boolean isPrivate(Path path) {
@@ -87,15 +96,16 @@ public record DaemonDirectory(Path path) {
     /** Returns the text of a note, unless it has expired. */
     static Optional<String> readNote(Path note) {
         try {
-            return isRecent(note.toFile()) ? Optional.of(Files.readString(note)).filter(text -> !text.isEmpty())
+            return isRecent(note.toFile(), NOTE_LIFETIME)
+                    ? Optional.of(Files.readString(note)).filter(text -> !text.isEmpty())
                     : Optional.empty();
         } catch (IOException deleted) {
             return Optional.empty();
         }
     }
 
-    private static boolean isRecent(File note) {
-        return note.lastModified() > System.currentTimeMillis() - NOTE_LIFETIME.toMillis();
+    private static boolean isRecent(File file, Duration lifetime) {
+        return file.lastModified() > System.currentTimeMillis() - lifetime.toMillis();
     }
 
     /** Returns the sockets of idle daemons, the latest first. */
@@ -122,12 +132,22 @@ public record DaemonDirectory(Path path) {
     /** Ends all idle daemons but the latest ones, and deletes what killed daemons have left. Returns the number that it has ended. */
     public int keepOnly(int latest) {
         for (var file : files()) {
-            if (file.getName().startsWith(NOTE) ? !isRecent(file)
+            if (file.getName().startsWith(NOTE) ? !isRecent(file, NOTE_LIFETIME)
                     : pid(file.toPath()) > 0 && ProcessHandle.of(pid(file.toPath())).isEmpty()) {
                 file.delete();
             }
         }
+        deleteUnusedMachines();
         return (int) idle().stream().skip(latest).filter(socket -> socket.toFile().delete()).count();
+    }
+
+    private void deleteUnusedMachines() {
+        for (var machine : filesIn(path.toFile().getParentFile())) {
+            if (!machine.equals(path.toFile()) && !isRecent(machine, MACHINE_LIFETIME)) {
+                Stream.of(filesIn(machine)).forEach(File::delete);
+                machine.delete();
+            }
+        }
     }
 
     /** Ends all idle daemons and deletes all notes. Returns the number of those daemons. */
@@ -137,6 +157,10 @@ public record DaemonDirectory(Path path) {
     }
 
     private File[] files() {
-        return Objects.requireNonNullElse(path.toFile().listFiles(), new File[0]);
+        return filesIn(path.toFile());
+    }
+
+    private static File[] filesIn(File directory) {
+        return Objects.requireNonNullElse(directory.listFiles(), new File[0]);
     }
 }

@@ -12,8 +12,8 @@ import java.util.zip.CRC32;
 
 /**
  * The settings that two builds must have in common to share a daemon: the JDK, the JVM's options, the class path, the working directory, the
- * system properties and the environment. Only the runner's options and a build tool's own values are left out. No simulation sees those, and
- * the daemon takes them from each build. The daemon itself checks the content of the class path.
+ * system properties, the environment and the {@link ProcessState}. Only the runner's options and a build tool's own values are left out. No
+ * simulation sees those, and the daemon takes them from each build. The daemon itself checks the content of files.
  */
 public record DaemonKey(List<String> lines) implements Serializable {
     private static final List<String> PROPERTY_PREFIXES = List.of("surefire.", "failsafe.", "maven.surefire.",
@@ -43,6 +43,13 @@ public record DaemonKey(List<String> lines) implements Serializable {
         // Simulated processes have no standard input under Gradle.
         lines.add(String.valueOf(properties.containsKey("org.gradle.test.worker")));
         return new DaemonKey(lines);
+    }
+
+    /** Returns a copy that also has the state which a process inherits. */
+    DaemonKey with(List<String> processState) {
+        var all = new ArrayList<>(lines);
+        all.addAll(processState);
+        return new DaemonKey(all);
     }
 
     /** Returns a command without the system properties that each build sends anyway. */
@@ -76,6 +83,6 @@ public record DaemonKey(List<String> lines) implements Serializable {
     String checksum() {
         var sum = new CRC32();
         sum.update(String.join("\0", lines).getBytes(StandardCharsets.UTF_8));
-        return Long.toHexString(sum.getValue());
+        return Long.toString(sum.getValue(), Character.MAX_RADIX);
     }
 }

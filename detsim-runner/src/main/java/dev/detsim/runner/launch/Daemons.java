@@ -37,15 +37,15 @@ public final class Daemons {
     /** Says why an idle daemon has not served this build. */
     private String outdated = "";
 
-    private Daemons(DaemonDirectory directory, ChildJvm child, Work work) {
+    private Daemons(DaemonDirectory directory, ChildJvm child, Work work) throws IOException {
         this.directory = directory;
         this.child = child;
         this.work = work;
         var properties = JvmArguments.inheritedProperties(System.getProperties());
-        var settings = DaemonKey.of(child.untuned(), properties, System.getenv());
+        var settings = DaemonKey.of(child.untuned(), properties, System.getenv()).with(ProcessState.inherited());
         key = settings.checksum();
         hello = new HostMessage.Hello(settings, properties, new HashMap<>(System.getenv()),
-                ProcessHandle.current().pid(),
+                ProcessHandle.current().pid(), ProcessState.umask(directory.path()),
                 directory.note(Integer.toHexString((key + work.tests()).hashCode())).toString());
     }
 
@@ -53,7 +53,11 @@ public final class Daemons {
     static Optional<Connection> connect(ChildJvm child, Work work) throws InterruptedException {
         var directory = areOn(work.options()) && child.canOutliveBuild() ? DaemonDirectory.of(System.getenv())
                 : Optional.<DaemonDirectory>empty();
-        return directory.isEmpty() ? Optional.empty() : new Daemons(directory.get(), child, work).connect();
+        try {
+            return directory.isEmpty() ? Optional.empty() : new Daemons(directory.get(), child, work).connect();
+        } catch (IOException noRoom) {
+            return Optional.empty();
+        }
     }
 
     /** Returns whether the options and the environment allow a daemon. */
@@ -71,13 +75,13 @@ public final class Daemons {
         }
     }
 
-    private Optional<Connection> connect() throws InterruptedException {
+    private Optional<Connection> connect() throws IOException, InterruptedException {
         var note = DaemonDirectory.readNote(Path.of(hello.noteFile()));
         if (note.isPresent()) {
             say("detsim: these tests run without a daemon, because in an earlier run " + note.get());
             return Optional.empty();
         }
-        String name = key + "-" + Integer.toHexString(child.tuning().hashCode());
+        String name = key + "-" + DaemonDirectory.digits(child.tuning().hashCode(), 4);
         // One run is too short to need a certain compiler, and skips the race detector.
         String wanted = (JvmTuning.isOneRun(work.options()) ? key : name) + "-";
         for (var socket : directory.idle()) {
@@ -89,11 +93,7 @@ public final class Daemons {
                 }
             }
         }
-        try {
-            return start(name);
-        } catch (IOException noRoom) {
-            return Optional.empty();
-        }
+        return start(name);
     }
 
     private Optional<Connection> start(String name) throws IOException, InterruptedException {

@@ -21,10 +21,11 @@ public sealed interface HostMessage extends Serializable {
      * The first message of a build to a daemon. An outdated daemon answers with its reason as a failure, and ends.
      *
      * @param pid      the process ID of the test JVM
+     * @param umask    the umask of the test JVM
      * @param noteFile the file in which the daemon explains why it cannot serve a build after this one
      */
     record Hello(DaemonKey key, Map<String, String> properties, Map<String, String> environment,
-            long pid, String noteFile) implements HostMessage {
+            long pid, int umask, String noteFile) implements HostMessage {
     }
 
     /** Starts a test run. One that is open continues when this one has ended. */

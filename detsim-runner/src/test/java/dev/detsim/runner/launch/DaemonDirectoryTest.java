@@ -18,7 +18,7 @@ class DaemonDirectoryTest {
 
     @Test
     void keepsTheLatestDaemonsAndDeletesTheFilesOfDeadOnes() throws IOException {
-        var directory = new DaemonDirectory(root);
+        var directory = new DaemonDirectory(Files.createDirectory(root.resolve("machine")));
         for (int age = 0; age < 4; age++) {
             Files.setLastModifiedTime(Files.createFile(directory.idleSocket("key-" + age, ALIVE)),
                     FileTime.fromMillis(100_000 - 10_000 * age));
@@ -27,7 +27,22 @@ class DaemonDirectoryTest {
         Files.createFile(directory.log(Integer.MAX_VALUE));
 
         assertThat(directory.keepOnly(2)).isEqualTo(2);
-        assertThat(root.toFile().list()).containsExactlyInAnyOrder("key-0-" + ALIVE, "key-1-" + ALIVE);
+        assertThat(directory.path().toFile().list()).containsExactlyInAnyOrder("key-0-" + ALIVE, "key-1-" + ALIVE);
+    }
+
+    @Test
+    void leavesTheDaemonsOfOtherMachinesUntilTheirDirectoryIsUnused() throws IOException {
+        var own = DaemonDirectory.of(Map.of("XDG_RUNTIME_DIR", root.toString())).orElseThrow();
+        var other = new DaemonDirectory(Files.createDirectory(own.path().resolveSibling("other")));
+        var socket = Files.createFile(other.idleSocket("key-0", Integer.MAX_VALUE));
+
+        assertThat(own.idle()).isEmpty();
+        assertThat(own.stopAll()).isZero();
+        assertThat(socket).exists();
+
+        Files.setLastModifiedTime(other.path(), FileTime.fromMillis(0));
+        own.keepOnly(1);
+        assertThat(other.path()).doesNotExist();
     }
 
     @Test
@@ -42,7 +57,8 @@ class DaemonDirectoryTest {
     @Test
     void refusesALinkAFileAndAPathThatIsTooLongForASocket() throws IOException {
         var other = DaemonDirectory.of(Map.of("XDG_RUNTIME_DIR", root.toString())).orElseThrow().path();
-        Files.createSymbolicLink(Files.createDirectory(root.resolve("link")).resolve("detsim"), other);
+        Files.createSymbolicLink(Files.createDirectory(root.resolve("link")).resolve("detsim"),
+                other.resolve("..").normalize());
         Files.createFile(Files.createDirectory(root.resolve("file")).resolve("detsim"));
         Files.createDirectory(root.resolve("x".repeat(80)));
 

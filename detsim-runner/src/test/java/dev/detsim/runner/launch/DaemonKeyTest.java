@@ -3,8 +3,10 @@ package dev.detsim.runner.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.process.Settings;
+import dev.detsim.runner.shard.Scheduler;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -50,8 +52,16 @@ class DaemonKeyTest {
 
     @ParameterizedTest
     @CsvSource({"CI, true, true", "CI, woodpecker, true", "CI, False, false", "CI, '', false", "JENKINS_URL, x, true",
-        "HOME, x, false"})
+        "HOME, x, false", "SLURM_JOB_ID, 7, true", "AWS_BATCH_JOB_ID, x, true", "KUBERNETES_SERVICE_HOST, x, false"})
     void recognizesCi(String variable, String value, boolean isCi) {
         assertThat(ContinuousIntegration.isOn(Map.of(variable, value))).isEqualTo(isCi);
+    }
+
+    @Test
+    void theJobsOfEachShardSchedulerAreCi() {
+        assertThat(Scheduler.variables().split(", ", -1)).isNotEmpty().allSatisfy(variable -> {
+            assertThat(ContinuousIntegration.isOn(Map.of(variable, "0"))).isTrue();
+            assertThat(ContinuousIntegration.isOn(Map.of(variable, "0", "CI", "false"))).isFalse();
+        });
     }
 }

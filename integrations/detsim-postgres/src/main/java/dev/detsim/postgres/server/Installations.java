@@ -52,6 +52,18 @@ record Installations(String option, List<Path> path, List<Path> usual, Optional<
         return option.isEmpty() ? search() : named(Path.of(option));
     }
 
+    /** Returns whether {@link #find} still returns a server, in the same version. */
+    boolean finds(Source earlier) {
+        try {
+            return find().equals(earlier);
+        } catch (IOException | IllegalArgumentException missing) {
+            return false;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     private Installation named(Path directory) throws IOException, InterruptedException {
         if (!Files.exists(directory)) { // A ServerException would make a container fall back to Docker.
             throw new IllegalArgumentException(wrongOption("does not exist"));

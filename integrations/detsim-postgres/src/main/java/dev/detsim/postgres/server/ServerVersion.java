@@ -1,12 +1,17 @@
 package dev.detsim.postgres.server;
 
 import dev.detsim.EnvironmentPart;
+import dev.detsim.core.build.PerBuild;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** Puts the version of the server into the environment fingerprint. */
 public final class ServerVersion implements EnvironmentPart {
     private static volatile @Nullable String known;
+
+    static {
+        PerBuild.atEnd(() -> known = null);
+    }
 
     /** For the service loader. */
     public ServerVersion() {

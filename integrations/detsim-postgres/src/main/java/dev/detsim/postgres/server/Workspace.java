@@ -2,6 +2,7 @@ package dev.detsim.postgres.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.servers.common.Programs;
 import dev.detsim.servers.common.Scratch;
 import dev.detsim.servers.common.ServerException;
@@ -54,7 +55,12 @@ public final class Workspace {
     public static synchronized Workspace get() throws IOException, InterruptedException {
         if (instance == null) {
             requirePlatform(System.getProperty("os.name"));
-            instance = new Workspace(Installations.ofThisMachine().find());
+            Installations.Source source = Installations.ofThisMachine().find();
+            instance = new Workspace(source);
+            Path script = instance.script();
+            // The templates fit only the server that has created them.
+            PerBuild.require("the installation of PostgreSQL",
+                    () -> Files.exists(script) && Installations.ofThisMachine().finds(source));
         }
         return instance;
     }

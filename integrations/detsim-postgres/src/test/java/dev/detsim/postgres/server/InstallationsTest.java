@@ -65,6 +65,25 @@ class InstallationsTest {
     }
 
     @Test
+    void noticesAnUpgradeANewerServerAndARemoval() throws Exception {
+        Path bin = server("16.1");
+        var installations = new Installations("", List.of(), List.of(root.resolve("17.2/bin"), bin), Optional.empty());
+        var first = installations.find();
+        assertThat(installations.finds(first)).isTrue();
+
+        script(bin.resolve("postgres"), "postgres (PostgreSQL) 16.2");
+        assertThat(installations.finds(first)).isFalse();
+
+        var upgraded = installations.find();
+        Path newer = server("17.2");
+        assertThat(installations.finds(upgraded)).isFalse();
+
+        Files.delete(newer.resolve("postgres"));
+        Files.delete(bin.resolve("postgres"));
+        assertThat(installations.finds(upgraded)).isFalse();
+    }
+
+    @Test
     void otherSystemsAreRefused() {
         assertThatThrownBy(() -> Workspace.requirePlatform("Mac OS X")).hasMessageContainingAll("[Mac OS X]",
                 "Linux container");

@@ -1,11 +1,11 @@
 package dev.detsim.servers.process;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.servers.common.Programs;
 import dev.detsim.servers.common.ServerException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,8 +16,8 @@ public enum Product {
     MYSQL("MySQL", "mysqld", "Ver (\\d+\\.\\d+)(?!.*MariaDB)", 9),
     MARIADB("MariaDB", "mariadbd", "Ver (\\d+\\.\\d+).*MariaDB", 12);
 
-    /** What each program prints for {@code --version}. */
-    private static final Map<Path, String> VERSIONS = new ConcurrentHashMap<>(); // never iterated
+    /** What each program prints for {@code --version}. A program can be replaced between two builds. */
+    private static final Map<Path, String> VERSIONS = PerBuild.map(); // never iterated
 
     private final String title;
     private final String program;

@@ -1,10 +1,10 @@
 package dev.detsim.servers.process;
 
 import dev.detsim.EnvironmentPart;
+import dev.detsim.core.build.PerBuild;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -12,7 +12,7 @@ import java.util.concurrent.Callable;
 
 /** Puts the builds of the known products, and of the programs that {@code detsim.servers} lists, into the environment fingerprint. */
 public final class ServerBuilds implements EnvironmentPart {
-    private static final Map<Installations, Set<String>> KNOWN = new HashMap<>(); // never iterated
+    private static final Map<Installations, Set<String>> KNOWN = PerBuild.map(); // never iterated
 
     /** For the service loader. */
     public ServerBuilds() {
@@ -29,7 +29,7 @@ public final class ServerBuilds implements EnvironmentPart {
         return builds.isEmpty() ? "none" : String.join(",", builds);
     }
 
-    /** Returns the builds that the fingerprint covers. Each JVM computes them once for each value of the option. */
+    /** Returns the builds that the fingerprint covers. Each build computes them once for each value of the option. */
     public static synchronized Set<String> ofThisMachine() {
         Set<String> builds = KNOWN.computeIfAbsent(Installations.ofThisMachine(), ServerBuilds::of);
         if (Thread.currentThread().isInterrupted()) {

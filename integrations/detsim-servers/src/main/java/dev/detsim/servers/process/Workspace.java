@@ -3,6 +3,7 @@ package dev.detsim.servers.process;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.core.build.PerBuild;
 import dev.detsim.servers.common.Scratch;
 import dev.detsim.servers.common.ServerException;
 import java.io.IOException;
@@ -44,6 +45,8 @@ final class Workspace {
         if (instance == null) {
             requirePlatform(System.getProperty("os.name") + " " + System.getProperty("os.arch"));
             instance = new Workspace();
+            Path tracer = instance.tracer();
+            PerBuild.require("the temporary directory of detsim-servers", () -> Files.exists(tracer));
         }
         return instance;
     }

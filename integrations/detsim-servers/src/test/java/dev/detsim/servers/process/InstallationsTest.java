@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.detsim.core.build.PerBuild;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +56,17 @@ class InstallationsTest {
         program("redis-server", "Redis server v=7.0.15 build=2");
         program("etcd", "2");
         assertThat(ServerBuilds.of(installations)).hasSize(2).doesNotContainAnyElementsOf(before);
+    }
+
+    @Test
+    void theNextBuildOfADaemonFindsAnUpgradedServer() throws Exception {
+        var installations = new Installations(List.of(program("redis-server", "Redis server v=7.0.15")), List.of());
+        assertThat(Product.REDIS.find(installations)).hasToString("Redis 7.0");
+
+        program("redis-server", "Redis server v=8.2.1");
+        PerBuild.end();
+
+        assertThat(Product.REDIS.find(installations)).hasToString("Redis 8.2");
     }
 
     @Test

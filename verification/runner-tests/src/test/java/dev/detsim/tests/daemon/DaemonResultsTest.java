@@ -78,7 +78,7 @@ class DaemonResultsTest {
         }
     }
 
-    /** A number in a class that detsim trusts is the one leak that a daemon cannot see. */
+    /** A number in an opaque object of a shared class is the one leak that a daemon cannot see. */
     @Test
     void theComparisonFindsAPlantedLeak() throws Exception {
         var fresh = project.buildInCi("leaksANumber");

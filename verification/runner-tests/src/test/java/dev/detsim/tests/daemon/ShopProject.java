@@ -32,13 +32,15 @@ final class ShopProject implements AutoCloseable {
             .of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> entry
                     .matches(".*(detsim-(api|agent|core|net|fs|natives|runner|junit)|junit-jupiter|gson|opentest4j"
-                            + "|junit-platform-(commons|engine|launcher)|apiguardian|byte-buddy-agent)[^/]*(/target/[^/]*)?"))
+                            + "|junit-platform-(commons|engine|launcher)|apiguardian|byte-buddy|slf4j-api)[^/]*(/target/[^/]*)?"))
             .collect(Collectors.joining(File.pathSeparator));
 
     final Path root;
     /** JVM options of later builds, by any name. */
     final Map<String, String> options = new TreeMap<>();
     final Map<String, String> environment = new TreeMap<>();
+    /** A shell command that prepares the process of later builds. */
+    String setup = "";
 
     /** What a build has printed. */
     record Build(String output, String hashes) {
@@ -146,6 +148,10 @@ final class ShopProject implements AutoCloseable {
     private Build run(Map<String, String> variables, String... arguments) throws IOException, InterruptedException {
         var hashes = Files.createTempFile(root, "hashes", ".txt");
         var command = command(arguments);
+        if (!setup.isEmpty()) {
+            command.command(Stream.concat(Stream.of("sh", "-c", setup + " && exec \"$@\"", "sh"),
+                    command.command().stream()).toList());
+        }
         command.environment().putAll(variables);
         command.environment().put("DETSIM_HASHES", hashes.toString());
         return new Build(String.join("\n", ProcessResult.of(command).succeeded()), Files.readString(hashes));
@@ -153,7 +159,7 @@ final class ShopProject implements AutoCloseable {
 
     /** Returns the names of the files in the directory of daemons. */
     List<String> daemonFiles() {
-        return Stream.ofNullable(root.resolve("detsim").toFile().list()).flatMap(Stream::of).sorted().toList();
+        return DaemonProcesses.files(root);
     }
 
     @Override

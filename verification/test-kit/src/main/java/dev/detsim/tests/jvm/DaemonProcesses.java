@@ -2,6 +2,7 @@ package dev.detsim.tests.jvm;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
@@ -13,10 +14,15 @@ public final class DaemonProcesses {
     private DaemonProcesses() {
     }
 
+    /** Returns the names of the files of the daemons of that directory, sorted. */
+    public static List<String> files(Path runtimeDirectory) {
+        return Stream.ofNullable(runtimeDirectory.resolve("detsim").toFile().listFiles()).flatMap(Stream::of)
+                .flatMap(machine -> Stream.ofNullable(machine.list())).flatMap(Stream::of).sorted().toList();
+    }
+
     /** Kills the daemons of that directory, and waits for their end. Each has a log for as long as it lives. */
     public static void endAll(Path runtimeDirectory) {
-        Stream.ofNullable(runtimeDirectory.resolve("detsim").toFile().list()).flatMap(Stream::of)
-                .filter(name -> name.startsWith(LOG))
+        files(runtimeDirectory).stream().filter(name -> name.startsWith(LOG))
                 .flatMap(name -> ProcessHandle.of(Long.parseLong(name.substring(LOG.length()))).stream())
                 .filter(ProcessHandle::destroyForcibly).forEach(DaemonProcesses::awaitEnd);
     }
