@@ -14,7 +14,7 @@ import org.objectweb.asm.Type;
 
 /** Adds the calls of {@link DetsimProject} that a daemon needs in a few classes of libraries. No simulation can observe them. */
 final class DaemonCalls {
-    private static final String PROJECT = "java/lang/DetsimProject";
+    private static final String PROJECT = Type.getInternalName(DetsimProject.class);
 
     private DaemonCalls() {
     }
