@@ -16,6 +16,7 @@ import dev.detsim.runner.report.Failure;
 import dev.detsim.runner.report.FailureFiles;
 import dev.detsim.runner.report.Plain;
 import dev.detsim.runner.shrink.Reduction;
+import dev.detsim.runner.sweep.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -70,7 +71,7 @@ public final class KeptPlan {
                 && states(ofSweep.get(), explanation.first())) {
             return ofSweep;
         }
-        return Optional.of(Files.writeString(own.get(), text(trial, explanation, unshrunk)));
+        return Optional.of(WholeFile.write(own.get(), text(trial, explanation, unshrunk)));
     }
 
     /** Returns the content of a file with the minimal plan of a failure, or else with the given plan. */

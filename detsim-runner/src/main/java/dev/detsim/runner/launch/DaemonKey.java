@@ -70,13 +70,13 @@ public record DaemonKey(List<String> lines) implements Serializable {
                 return true;
             }
         }
-        return PROPERTIES.contains(name) || (name.startsWith("detsim.") && NameCheck.isOption(name));
+        return PROPERTIES.contains(name) || NameCheck.isOption(name);
     }
 
     /** Returns whether an environment variable may differ between the builds of one daemon. */
     public static boolean isVariableOfBuild(String name) {
         return VARIABLES.contains(name) || name.startsWith("JAVA_MAIN_CLASS_")
-                || (name.startsWith("DETSIM_") && NameCheck.isOption(name));
+                || NameCheck.isOption(name);
     }
 
     /** Returns a checksum for file names. A daemon compares the whole key, which is never stored, because it may hold secrets. */

@@ -11,6 +11,7 @@ import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.sweep.WholeFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -106,7 +107,7 @@ public final class FailureReport {
         var file = files(explanation).map(FailureFiles::report);
         try {
             return ReportError.of(summary, file.isEmpty() ? text
-                    : text + "\nFull report: " + Files.writeString(file.get(), Plain.text(text) + "\n"), null);
+                    : text + "\nFull report: " + WholeFile.write(file.get(), Plain.text(text) + "\n"), null);
         } catch (IOException notSaved) {
             return ReportError.of(summary, text, null);
         }
@@ -161,11 +162,11 @@ public final class FailureReport {
             var inFile = new ArrayList<>(lines);
             var twins = text.story().twins();
             if (twins.isPresent()) {
-                Files.writeString(files.plan("failing"), twins.get().failingPlan());
-                Files.writeString(files.plan("passing"), twins.get().passingPlan());
+                WholeFile.write(files.plan("failing"), twins.get().failingPlan());
+                WholeFile.write(files.plan("passing"), twins.get().passingPlan());
                 inFile.add("Twin plans: " + files.plan("failing") + " and " + files.plan("passing").getFileName());
             }
-            Files.writeString(files.report(), Plain.text(text.full(inFile)) + "\n");
+            WholeFile.write(files.report(), Plain.text(text.full(inFile)) + "\n");
             lines.add("Full report: " + files.report());
             return Optional.of(text.console(lines));
         } catch (IOException | UncheckedIOException e) {

@@ -59,7 +59,7 @@ public final class ReportFile {
                 write(open, text(old, reports, ended));
             } catch (IOException e) {
                 throw new UncheckedIOException(
-                        "detsim.report [%s]: expected a writable file. Check the path and its permissions."
+                        "detsim.report [%s]: expected a writable file. Check the path, its permissions and the free space."
                                 .formatted(file),
                         e);
             }
@@ -70,12 +70,18 @@ public final class ReportFile {
     private static void write(FileChannel open, String text) throws IOException {
         var length = text.getBytes(StandardCharsets.UTF_8).length;
         var padding = " ".repeat(Math.toIntExact(Math.max(0, open.size() - length)));
-        var bytes = ByteBuffer.wrap((text + padding).getBytes(StandardCharsets.UTF_8));
-        open.position(0);
+        // The file first grows by spaces, so that a full disk leaves the old report intact.
+        writeAt(open, open.size(), " ".repeat(Math.toIntExact(Math.max(0, length - open.size()))));
+        writeAt(open, 0, text + padding);
+        open.truncate(length);
+    }
+
+    private static void writeAt(FileChannel open, long position, String text) throws IOException {
+        var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
+        open.position(position);
         while (bytes.hasRemaining()) {
             open.write(bytes);
         }
-        open.truncate(length);
     }
 
     private List<Map<String, Object>> kept(String text, List<TestReport> reports) {

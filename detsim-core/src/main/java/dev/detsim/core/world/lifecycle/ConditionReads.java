@@ -122,7 +122,7 @@ public final class ConditionReads extends DetsimInspector {
 
     private void used(int index, DetsimHolder holder, boolean isNew) {
         if (isNew) {
-            copies.noteInitial(holder);
+            copies.noteInitial(index, holder);
         }
         if (copies.knows(holder) && uses.stream().filter(use -> use.index == index).count() < MOST_WALKS) {
             uses.add(new Use(index, holder, STACK.walk(INNERMOST)));
@@ -150,7 +150,7 @@ public final class ConditionReads extends DetsimInspector {
                     && OwnCode.find(read.owner, frame.getDeclaringClass().getClassLoader()) instanceof Class<?> owner
                     && use.holder.declaringClass().isAssignableFrom(owner)) {
                 lastRead = use.frames.stream().map(StackFrame::toStackTraceElement).toArray(StackTraceElement[]::new);
-                copies.read(this, use.index, use.holder, read.field);
+                copies.read(this, use.holder, read.field);
             }
         }
     }

@@ -7,11 +7,12 @@ import dev.detsim.core.vm.OwnCode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,10 +25,11 @@ import org.jspecify.annotations.Nullable;
 public final class StaticCopies {
     /** A step is skipped for every so many objects that a comparison has visited. */
     private static final int OBJECTS_PER_STEP = 16;
+    private static final Unsafe U = Unsafe.getUnsafe();
 
     private final Processes processes;
-    /** The state of the test's copies after their initializers. Never iterated. */
-    private final Map<Class<?>, List<Copy>> initial = new HashMap<>();
+    /** The state of the test's copies after their initializers. */
+    private final Map<Class<?>, List<Copy>> initial = new LinkedHashMap<>();
     private final List<Copy> watched = new ArrayList<>();
     private int stepsToSkip;
 
@@ -38,16 +40,23 @@ public final class StaticCopies {
         final boolean isFinal;
         final long digest;
         final List<ConditionReads> readers = new ArrayList<>();
-        int index;
+        final int index;
         /** The first node whose copy has had another state. */
         @Nullable
         String writer;
 
-        Copy(DetsimHolder holder, Field field, boolean isFinal) {
+        Copy(int index, DetsimHolder holder, Field field, boolean isFinal) {
+            this.index = index;
             this.holder = holder;
             this.field = field;
             this.isFinal = isFinal;
             digest = new StateDigest(holder, field, isFinal).value();
+        }
+
+        /** A value without changeable state, such as a text or an enum constant, may have come from anywhere. */
+        boolean holdsAnyOf(List<Object> objects) {
+            return objectIn(holder, field).filter(held -> objects.stream().anyMatch(object -> object == held)).isPresent()
+                    && (isFinal || new StateDigest(holder, field, true).value() != 0);
         }
     }
 
@@ -57,30 +66,45 @@ public final class StaticCopies {
 
     /** Starts to note the initial state of the project's classes in the test's process. Call it before the test's code runs. */
     public void begin() {
-        processes.body().statics().onInitialized = holder -> RealMode.run(() -> {
+        processes.body().statics().onInitialized = (holder, index) -> RealMode.run(() -> {
             if (OwnCode.isFromDirectory(holder.declaringClass())) {
-                noteInitial(holder);
+                noteInitial(index, holder);
             }
         });
     }
 
-    /** Returns a recorder for the evaluations of a condition; {@code name} is its description in an error. */
+    /**
+     * Returns a recorder for the evaluations of a condition; {@code name} is its description in an error. An object that the condition has
+     * captured, as in {@code Registry.INSTANCE::isValid}, counts as a read of the static field that holds it.
+     */
     public ConditionReads readsOf(String name, Object condition) {
-        return new ConditionReads(this, processes.body().statics(), name, condition.getClass());
+        var reader = new ConditionReads(this, processes.body().statics(), name, condition.getClass());
+        RealMode.run(() -> {
+            var captured = Stream.of(condition.getClass().getDeclaredFields())
+                    .flatMap(field -> objectIn(condition, field).stream()).toList();
+            initial.values().stream().flatMap(List::stream).filter(copy -> copy.holdsAnyOf(captured))
+                    .forEach(copy -> watch(copy, reader));
+        });
+        return reader;
+    }
+
+    private static Optional<Object> objectIn(Object owner, Field field) {
+        return field.getType().isPrimitive() || Modifier.isStatic(field.getModifiers()) ? Optional.empty()
+                : Optional.ofNullable(U.getReference(owner, U.objectFieldOffset(field)));
     }
 
     /** Notes the state of a class that the test's process has just initialized. Call it in real mode. */
-    void noteInitial(DetsimHolder holder) {
-        initial.computeIfAbsent(holder.declaringClass(), _ -> copiesIn(holder));
+    void noteInitial(int index, DetsimHolder holder) {
+        initial.computeIfAbsent(holder.declaringClass(), _ -> copiesIn(index, holder));
     }
 
-    private static List<Copy> copiesIn(DetsimHolder holder) {
+    private static List<Copy> copiesIn(int index, DetsimHolder holder) {
         try {
             var copies = new ArrayList<Copy>();
             for (Field field : holder.getClass().getDeclaredFields()) {
                 if (!Modifier.isStatic(field.getModifiers())) {
                     int modifiers = holder.declaringClass().getDeclaredField(field.getName()).getModifiers();
-                    copies.add(new Copy(holder, field, Modifier.isFinal(modifiers)));
+                    copies.add(new Copy(index, holder, field, Modifier.isFinal(modifiers)));
                 }
             }
             return copies;
@@ -95,17 +119,17 @@ public final class StaticCopies {
     }
 
     /** Watches a field that a condition has read. Call it in real mode. */
-    void read(ConditionReads reader, int index, DetsimHolder holder, String field) {
-        for (Copy copy : initial.getOrDefault(holder.declaringClass(), List.of())) {
-            if (copy.field.getName().equals(field)) {
-                if (copy.readers.isEmpty()) {
-                    copy.index = index;
-                    watched.add(copy);
-                }
-                copy.readers.removeIf(earlier -> earlier.name().equals(reader.name()));
-                copy.readers.add(reader);
-            }
+    void read(ConditionReads reader, DetsimHolder holder, String field) {
+        initial.getOrDefault(holder.declaringClass(), List.of()).stream()
+                .filter(copy -> copy.field.getName().equals(field)).forEach(copy -> watch(copy, reader));
+    }
+
+    private void watch(Copy copy, ConditionReads reader) {
+        if (copy.readers.isEmpty()) {
+            watched.add(copy);
         }
+        copy.readers.removeIf(earlier -> earlier.name().equals(reader.name()));
+        copy.readers.add(reader);
         compare();
     }
 

@@ -43,13 +43,15 @@ class OutputBoundaryTest {
 
     /** They pass on the output of tests that run without simulation, as the build would. */
     private static final List<String> UNSIMULATED = List.of("ProjectFallback");
+    /** They copy the files that a test has published, unchanged as in a plain run. */
+    private static final List<String> PUBLISHED = List.of("Attachment");
 
     @Test
     void everyOutputIsKnownToBeFreeOfSecrets() {
         assertThat(writers(Product.CLASSES.stream()
                 .filter(type -> type.getPackageName().matches("dev\\.detsim(\\.(core|runner|junit|net)\\b.*)?"))))
                 .as("A new output must pass its text through Secrets.mask. Then add its class to a list of this test")
-                .isSubsetOf(Stream.of(MASKED, PLANS, NO_DATA, NO_OUTPUT, UNSIMULATED).flatMap(List::stream).toList());
+                .isSubsetOf(Stream.of(MASKED, PLANS, NO_DATA, NO_OUTPUT, UNSIMULATED, PUBLISHED).flatMap(List::stream).toList());
     }
 
     @Test

@@ -23,7 +23,7 @@ class StaticStateTest {
             "LinePrefix.on", "MemoryLimit.HAS_WARNED", "MissedClasses.searched", "Numbers.PROCESSES",
             "OpenSessions.latest", "PerBuild.CONDITIONS", "PerBuild.RESETS", "PluginDaemon.connection",
             "PluginDaemon.isDecided", "PooledCarrier.IDLE", "ProgramLoader.KNOWN",
-            "ReplayEntry.ASKED", "ReplayEntry.FOUND", "ReplayOrder.isReplayJvm", "Secrets.EXAMINED", "Secrets.KNOWN",
+            "ReplayEntry.ASKED", "ReplayEntry.FOUND", "ReplayOrder.isReplayJvm", "Secrets.EXAMINED", "Secrets.KNOWN", "Secrets.openedFiles",
             "SeparateLoader.isStarted", "ServerVersion.known", "SessionCheck.OPEN",
             "SharedOutput.err", "SharedOutput.out", "SharedRunner.current", "SlowRuns.RUNS", "Snapshot.isWarm",
             "SuiteEntry.LAST", "Surroundings.RUNS", "Surroundings.sharedJvms", "TestHosts.IDLE", "TestJvm.client",

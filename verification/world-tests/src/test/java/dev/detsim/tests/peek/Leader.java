@@ -21,6 +21,7 @@ final class Leader {
     static final Leader INSTANCE = new Leader();
     static volatile int term;
     static int inFlight;
+    static String role = "follower";
     static @Nullable Leader current;
 
     final List<String> entries = new ArrayList<>();
@@ -32,6 +33,10 @@ final class Leader {
 
     static boolean isValid(int term) {
         return term >= 0;
+    }
+
+    boolean isEmpty() {
+        return entries.isEmpty();
     }
 
     synchronized void write() throws InterruptedException {

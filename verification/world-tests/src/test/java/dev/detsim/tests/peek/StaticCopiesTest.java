@@ -43,6 +43,27 @@ class StaticCopiesTest {
     }
 
     @Test
+    void soDoesAnObjectThatTheConditionHasCaptured() {
+        assertMisreads("INSTANCE", sim -> {
+            sim.always("bound", Leader.INSTANCE::isEmpty);
+            serve(sim, () -> Leader.INSTANCE.entries.add("a"));
+            Thread.sleep(100);
+        });
+        assertMisreads("SESSIONS", sim -> {
+            var sessions = Leader.SESSIONS;
+            sim.always("local variable", () -> sessions.size() < 2);
+            serve(sim, () -> Leader.SESSIONS.put("a", ""));
+            Thread.sleep(100);
+        });
+        passing(sim -> {
+            String role = Leader.role;
+            sim.always("only a text", () -> !role.isEmpty());
+            serve(sim, () -> Leader.role = "leader");
+            Thread.sleep(100);
+        });
+    }
+
+    @Test
     void eachWayToChangeItsStateFails() {
         assertMisreads("VOTES", checking(() -> Leader.VOTES.get() < 2, () -> Leader.VOTES.addAndGet(2)));
         assertMisreads("SESSIONS", checking(() -> Leader.SESSIONS.values().size() < 2, () -> Leader.SESSIONS.put("a", "")));
