@@ -85,7 +85,8 @@ final class DetsimLoggedObjects {
 
     private static boolean overridesHashCode(Object object) {
         return !object.getClass().isArray()
-                && DetsimOverrides.overrides(object.getClass(), Object.class, "hashCode", MethodType.methodType(int.class));
+                && DetsimOverrides.overrides(object.getClass(), Object.class, "hashCode",
+                        MethodType.methodType(int.class));
     }
 
     /** Returns whether a logger formats the object, with only logging libraries and the JDK in between. The program's code could keep the text. */

@@ -48,7 +48,8 @@ final class Evidence<C extends WorkloadClient, I, O> {
     List<Anomaly> complete() throws Exception {
         var failing = run.clients.stream().filter(Client::hasFailures).toList();
         long deadline = deadline();
-        var anomalies = failing.isEmpty() ? List.<Anomaly>of() : run.throttled(deadline, () -> retry(failing, deadline));
+        var anomalies =
+                failing.isEmpty() ? List.<Anomaly>of() : run.throttled(deadline, () -> retry(failing, deadline));
         return anomalies.isEmpty() && run.isInTime() ? run.workload.checkEffects(this) : anomalies;
     }
 
@@ -67,7 +68,8 @@ final class Evidence<C extends WorkloadClient, I, O> {
         run.tally.countIn(run.sim);
         throw Tally.keptFailing(clients.stream()
                 .flatMap(client -> Optional.ofNullable(stuck.get(client.index)).stream()
-                        .map(failed -> nameWithServer(client) + ": " + failed.task().text())).toList(),
+                        .map(failed -> nameWithServer(client) + ": " + failed.task().text()))
+                .toList(),
                 options.recovery, first.exception());
     }
 

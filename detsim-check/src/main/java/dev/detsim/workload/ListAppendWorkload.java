@@ -148,9 +148,10 @@ public final class ListAppendWorkload extends Workload<ListAppendWorkload.Client
     Predicate<Operation<Transaction, List<List<Long>>>> missingFrom(Operation<Transaction, List<List<Long>>> read) {
         var keys = read.input().steps().stream().filter(Transaction.Read.class::isInstance).map(Transaction.Step::key)
                 .toList();
-        return write -> read.outcome() instanceof Outcome.Returned<List<List<Long>>> returned && write.input().steps().stream()
-                .anyMatch(step -> step instanceof Transaction.Append append && keys.contains(append.key())
-                        && !returned.output().get(keys.indexOf(append.key())).contains(append.value()));
+        return write -> read.outcome() instanceof Outcome.Returned<List<List<Long>>> returned
+                && write.input().steps().stream()
+                        .anyMatch(step -> step instanceof Transaction.Append append && keys.contains(append.key())
+                                && !returned.output().get(keys.indexOf(append.key())).contains(append.value()));
     }
 
     @Override

@@ -241,7 +241,8 @@ public final class ObjectWorkload<T> extends Workload<WorkloadClient, String, Ob
                 && Linearizability.check(history, model.merging(), budget) instanceof Verdict.Violation) {
             return Linearizability.anomalies(history, model.merging());
         }
-        return List.of(new Anomaly(UNDECIDED, List.of(), UNDECIDED + ": the calls of [" + options.clients + "] clients with ["
+        return List.of(new Anomaly(UNDECIDED, List.of(), UNDECIDED + ": the calls of [" + options.clients
+                + "] clients with ["
                 + options.operations + "] operations each have too many possible orders. Lower Workload.clients or"
                 + " Workload.operations and run more seeds, raise Workload.duration, or give the model a toString that shows its state"));
     }

@@ -90,9 +90,13 @@ final class Tally {
 
     /** Returns the failure of a run in which the system has recovered, except for some {@code operations}. */
     static AssertionError keptFailing(List<String> operations, Duration recovery, Exception last) {
-        return new AssertionError("too few operations succeeded: some kept failing after the faults, so they were not checked: "
-                + operations + "\n  expected each client to succeed with each kind of operation and each key within "
-                + recovery.toMillis() + " ms. Fix the system or the workload's client. If the system needs longer, raise Workload.recovery"
-                + "\n  last exception: " + last, last);
+        return new AssertionError(
+                "too few operations succeeded: some kept failing after the faults, so they were not checked: "
+                        + operations
+                        + "\n  expected each client to succeed with each kind of operation and each key within "
+                        + recovery.toMillis()
+                        + " ms. Fix the system or the workload's client. If the system needs longer, raise Workload.recovery"
+                        + "\n  last exception: " + last,
+                last);
     }
 }

@@ -82,7 +82,8 @@ record ThrowingMethods<T>(List<ObjectWorkload.Method<T>> methods, Supplier<? ext
     /** Each sequence uses only some methods and a few arguments. That reaches states such as a long list, or a key that is present. */
     private Optional<Exception> callAfterOthers(ObjectWorkload.Method<T> target, int length, SplittableRandom random) {
         var some = random.ints(smallMoreOften(random, 2 * methods.size()), 0, methods.size()).toArray();
-        var arguments = random.ints(smallMoreOften(random, 2 * length + 2), 0, largestArgument).map(x -> x + 1).toArray();
+        var arguments =
+                random.ints(smallMoreOften(random, 2 * length + 2), 0, largestArgument).map(x -> x + 1).toArray();
         T model = models.get();
         for (int step = 0; step < length; step++) {
             call(methods.get(oneOf(some, random)), model, oneOf(arguments, random), oneOf(arguments, random));

@@ -24,9 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ScriptedFaults {
     private static final String NO_LINK = "it selects no link between two different nodes";
-    private static final String LOCAL = "it selects only traffic within one node, which has no faults, so run the client"
-            + " and the server on different nodes";
-    private static final String NO_TCP = "it affects only TCP connections, and the program uses only datagrams or mailboxes";
+    private static final String LOCAL =
+            "it selects only traffic within one node, which has no faults, so run the client"
+                    + " and the server on different nodes";
+    private static final String NO_TCP =
+            "it affects only TCP connections, and the program uses only datagrams or mailboxes";
 
     private final DriverContext context;
     private final Network network;

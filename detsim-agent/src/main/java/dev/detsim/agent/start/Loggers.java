@@ -19,7 +19,8 @@ final class Loggers {
     private static final String OWN = PACKAGES.stream().map(name -> ",-" + name).collect(Collectors.joining());
     private static final String FACTORY = "org/slf4j/LoggerFactory";
     private static final Set<String> OFF = Set.of("false", "no", "off", "none", "0");
-    private static final boolean ASKED_BY_ENVIRONMENT = hasOrdinaryTests(key -> OptionLookup.find(System.getenv(), key));
+    private static final boolean ASKED_BY_ENVIRONMENT =
+            hasOrdinaryTests(key -> OptionLookup.find(System.getenv(), key));
 
     private Loggers() {
     }

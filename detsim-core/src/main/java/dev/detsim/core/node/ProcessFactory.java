@@ -37,7 +37,8 @@ public final class ProcessFactory {
     public ProcessFactory(RunPlan plan, StartDate date, Clock clock, Threads threads, Processes processes,
             EventLog events,
             @Nullable String testClass) {
-        region = plan.settings().get(PlanSettings.Option.LOCALE).isPresent() ? Region.USUAL : Region.drawn(threads.seed.read(SeedInput.MACHINE));
+        region = plan.settings().get(PlanSettings.Option.LOCALE).isPresent() ? Region.USUAL
+                : Region.drawn(threads.seed.read(SeedInput.MACHINE));
         this.date = date;
         this.clock = clock;
         this.threads = threads;

@@ -40,7 +40,8 @@ final class MessagePattern {
     /** Returns whether a message begins with the stated text, apart from the values in both. A mask in the stated text stands for any text. */
     static boolean matches(String stated, String message) {
         String words = withoutValues(stated);
-        return withoutValues(beginning(message)).equals(words) || Secrets.matchesBeginning(words, withoutValues(message));
+        return withoutValues(beginning(message)).equals(words)
+                || Secrets.matchesBeginning(words, withoutValues(message));
     }
 
     private static String printable(String text) {

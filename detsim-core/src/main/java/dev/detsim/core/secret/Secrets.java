@@ -227,7 +227,9 @@ public final class Secrets {
 
     /** Adds the {@link #knownValues} of another JVM. */
     public static void learnValues(List<String> values) {
-        values.stream().filter(value -> !Objects.requireNonNull(KNOWN.get()).values().contains(value) && ValueShape.isDistinctive(value))
+        values.stream()
+                .filter(value -> !Objects.requireNonNull(KNOWN.get()).values().contains(value)
+                        && ValueShape.isDistinctive(value))
                 .forEach(value -> KNOWN.updateAndGet(old -> old.with(value)));
     }
 

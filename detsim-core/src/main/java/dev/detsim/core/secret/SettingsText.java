@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 final class SettingsText {
     /** Matches up to the value. The groups are the indentation and the name. */
     private static final Pattern ASSIGNMENT = Pattern
-            .compile("(?m)^([ \\t]*+(?:- )?)(?:(?:export|set)[ \\t]++)?[\"']?([\\w.\\[\\]-]++)[\"']?[ \\t]*+[=:][ \\t]*+");
+            .compile(
+                    "(?m)^([ \\t]*+(?:- )?)(?:(?:export|set)[ \\t]++)?[\"']?([\\w.\\[\\]-]++)[\"']?[ \\t]*+[=:][ \\t]*+");
     private static final Pattern QUOTED =
             Pattern.compile("(?s)\"{3}.*?\"{3}|\"(?:[^\"\\\\]++|\\\\.)*+\"|'(?:[^']++|'')*+'|`[^`]*+`");
     private static final Pattern ESCAPE = Pattern.compile("(?s)\\\\(.)");
@@ -57,7 +58,8 @@ final class SettingsText {
     /** {@code Properties.load} decodes a stream as Latin-1, whatever the file's encoding is. */
     private static Stream<String> decodings(byte[] file) {
         String latin = new String(file, ISO_8859_1);
-        return latin.startsWith("\u00ff\u00fe") || latin.startsWith("\u00fe\u00ff") ? Stream.of(new String(file, UTF_16))
+        return latin.startsWith("\u00ff\u00fe") || latin.startsWith("\u00fe\u00ff")
+                ? Stream.of(new String(file, UTF_16))
                 : Stream.of(new String(file, UTF_8).replace("\uFEFF", ""), latin);
     }
 

@@ -161,9 +161,10 @@ public final class StateDigest {
     /** Returns whether a field of the JDK holds a hash code, or a view of a map such as its {@code keySet}. */
     private static boolean isCache(Field field) {
         Class<?> type = field.getType();
-        boolean isView = Map.class.isAssignableFrom(field.getDeclaringClass()) && !Modifier.isFinal(field.getModifiers())
-                && (type.isInterface() || type.isMemberClass())
-                && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type));
+        boolean isView =
+                Map.class.isAssignableFrom(field.getDeclaringClass()) && !Modifier.isFinal(field.getModifiers())
+                        && (type.isInterface() || type.isMemberClass())
+                        && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type));
         return field.getDeclaringClass().getClassLoader() == null && (isView || field.getName().equals("hash"));
     }
 }

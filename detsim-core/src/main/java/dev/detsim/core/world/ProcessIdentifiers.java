@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The ids, counters and hashes of the calling process. A shared class initializer has its own, because only one world runs it. */
 final class ProcessIdentifiers extends DetsimIdentifiers {
-    private static final StackWalker STACK = StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE, Option.DROP_METHOD_INFO));
+    private static final StackWalker STACK =
+            StackWalker.getInstance(Set.of(Option.RETAIN_CLASS_REFERENCE, Option.DROP_METHOD_INFO));
 
     private final Threads threads;
     private final Processes processes;

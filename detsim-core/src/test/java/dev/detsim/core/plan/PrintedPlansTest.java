@@ -16,10 +16,13 @@ import net.jqwik.api.Provide;
 
 /** A plan that detsim has written reads as the same plan, and accepts its failure, whatever the names and the message contain. */
 class PrintedPlansTest {
-    private static final String[] PARTS = {"\"", "'", "`", " ", "  ", "\t", "\n", "\r\n", "\r", "#", "::", " :: id ", ":",
+    private static final String[] PARTS = {"\"", "'", "`", " ", "  ", "\t", "\n", "\r\n", "\r", "#", "::", " :: id ",
+        ":",
         ",", "+", "*", "***", "!", "%", "%s", "$", "$1", "\\", "\\r", "\\u0000", "[", "]", "<", ">", "{", "}", "(", ")",
-        "-", "--", "->", "größe", "日本", "\uD83D\uDE00", "\uD83D", "\u00A0", "\u2028", "\u0085", "\uFEFF", "\0", "\u001c",
-        "\u001b[31m", "…", "7", "ms", "a", "r", "seats", " in ", "failure ", "test ", "seed 1", "operation ", "format 1",
+        "-", "--", "->", "größe", "日本", "\uD83D\uDE00", "\uD83D", "\u00A0", "\u2028", "\u0085", "\uFEFF", "\0",
+        "\u001c",
+        "\u001b[31m", "…", "7", "ms", "a", "r", "seats", " in ", "failure ", "test ", "seed 1", "operation ",
+        "format 1",
         "hold-up", " drawn", "listed", "# trace hash 0123456789abcdef", "invariant ", "password=", "token: ",
         "uncaught exception in thread ", " of node a: ", "word ".repeat(23), "x".repeat(110)};
 

@@ -31,7 +31,8 @@ class SettingsFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"billing.token=in-a-file-7", "a=1\r\nbilling.token = in-a-file-7 \r\n",
         "\uFEFFdb.password: in-a-file-7", "db.password in-a-file-7", "db.password=in-a-\\\r\n    file-7",
-        "db.password=\\u0069n-a\\-file-7", "db.password=in-a-file-7\ndb.password=other", "export STRIPE_KEY=in-a-file-7",
+        "db.password=\\u0069n-a\\-file-7", "db.password=in-a-file-7\ndb.password=other",
+        "export STRIPE_KEY=in-a-file-7",
         "export API_TOKEN=\"in-a-file-7\" # live", "API_TOKEN='in-a-file-7'\r\n", "API_TOKEN=in-a-file-7 # live",
         "DIR=C:\\users\nAPI_TOKEN=in-a-file-7", "DATABASE_URL=\"postgres://ann:in-a-file-7@db/shop\"",
         "db.password=${DB_PASSWORD:in-a-file-7}", "[db]\npassword = \"in-a-file-7\"",
@@ -63,10 +64,12 @@ class SettingsFilesTest {
     @Test
     void messagesAndDescriptionsAreNoSecrets() {
         Secrets.learnFile("/shop/messages_de.properties",
-                "login.password=Kennwort\nerror.password=At least 8 letters\napi.token=in-a-file-7".getBytes(UTF_8), false);
+                "login.password=Kennwort\nerror.password=At least 8 letters\napi.token=in-a-file-7".getBytes(UTF_8),
+                false);
         Secrets.learnFile("driver.properties", "password=The user's word\ntoken=in-a-jar-7".getBytes(UTF_8), true);
         Secrets.learnFile("/messages/app.properties", "password=correct horse staple".getBytes(UTF_8), false);
-        assertThat(Secrets.mask("Kennwort, At least 8 letters, The user's word, in-a-file-7, in-a-jar-7, correct horse staple"))
+        assertThat(Secrets
+                .mask("Kennwort, At least 8 letters, The user's word, in-a-file-7, in-a-jar-7, correct horse staple"))
                 .isEqualTo("Kennwort, At least 8 letters, The user's word, ***, ***, ***");
     }
 
@@ -83,7 +86,9 @@ class SettingsFilesTest {
 
     @Provide
     Arbitrary<String> texts() {
-        return Arbitraries.of("token", "=", ":", " ", "\"", "\"\"\"", "'", "`", "\\", "#", "|", "\n", "\r", "- ", "${a:", "}",
-                "export ", "ü", "日").list().ofMaxSize(10).map(parts -> String.join("", parts));
+        return Arbitraries
+                .of("token", "=", ":", " ", "\"", "\"\"\"", "'", "`", "\\", "#", "|", "\n", "\r", "- ", "${a:", "}",
+                        "export ", "ü", "日")
+                .list().ofMaxSize(10).map(parts -> String.join("", parts));
     }
 }

@@ -75,7 +75,8 @@ final class OpenFiles {
         if (rereads.isFirst(file, disks.process())) {
             effects.reread();
         }
-        if (file.readable() && file.inode() instanceof RegularFile regular && DetsimSettingsFiles.isSettingsFile(path)) {
+        if (file.readable() && file.inode() instanceof RegularFile regular
+                && DetsimSettingsFiles.isSettingsFile(path)) {
             learnSecrets(path, regular);
         }
         return add(file);

@@ -52,8 +52,9 @@ record Attachment(List<Part> parts, Optional<String> mediaType) {
         for (Part part : parts) {
             Path path = directory.resolve(part.path()).normalize();
             if (!path.startsWith(directory)) {
-                throw new IOException("a stored result has the file [%s]: expected a path in the test's output directory"
-                        .formatted(part.path()));
+                throw new IOException(
+                        "a stored result has the file [%s]: expected a path in the test's output directory"
+                                .formatted(part.path()));
             } else if (part.content().isPresent()) {
                 Files.writeString(path, part.content().get(), ISO_8859_1);
             } else {

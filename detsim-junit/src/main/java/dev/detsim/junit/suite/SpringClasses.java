@@ -42,7 +42,8 @@ final class SpringClasses {
             return true;
         }
         var annotations = List.of(type.getDeclaredAnnotations());
-        var supertypes = Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
+        var supertypes =
+                Stream.<Class<?>>concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
         return Stream.concat(annotations.stream().flatMap(SpringClasses::classesIn),
                 Stream.of(type.getDeclaredFields()).map(Field::getType)).anyMatch(SpringClasses::isOfSpring)
                 || Stream.concat(supertypes, annotations.stream().map(Annotation::annotationType))
@@ -56,7 +57,8 @@ final class SpringClasses {
             case Class<?> type -> Stream.of(type);
             case Object[] values -> Stream.of(values).flatMap(SpringClasses::classesIn);
             case Annotation annotation -> ReflectionSupport.findMethod(annotation.annotationType(), "value").stream()
-                    .flatMap(method -> classesIn(Objects.requireNonNull(ReflectionSupport.invokeMethod(method, annotation))));
+                    .flatMap(method -> classesIn(
+                            Objects.requireNonNull(ReflectionSupport.invokeMethod(method, annotation))));
             default -> Stream.empty();
         };
     }

@@ -35,7 +35,8 @@ final class SpringContexts {
             join(users, links);
         }).passed();
         var groups = new LinkedHashMap<SuiteClass, List<SharingSubject>>();
-        users.keySet().forEach(suite -> groups.computeIfAbsent(rootOf(suite, links), _ -> new ArrayList<>()).add(suite));
+        users.keySet()
+                .forEach(suite -> groups.computeIfAbsent(rootOf(suite, links), _ -> new ArrayList<>()).add(suite));
         return isKnown ? groups.values().stream().filter(group -> group.size() > 1).toList() : List.of();
     }
 

@@ -30,7 +30,8 @@ public final class ScriptedCall {
     }
 
     private static boolean isOwn(StackWalker.StackFrame frame) {
-        return frame.getClassName().startsWith("dev.detsim.net.") || frame.getClassName().equals(RealMode.class.getName());
+        return frame.getClassName().startsWith("dev.detsim.net.")
+                || frame.getClassName().equals(RealMode.class.getName());
     }
 
     private static String location(StackWalker.StackFrame frame) {

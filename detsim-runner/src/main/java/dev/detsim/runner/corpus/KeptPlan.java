@@ -45,7 +45,8 @@ public final class KeptPlan {
                     explanation.first().seed());
             return explanation.keptBy(save(trial, explanation, unshrunk).map(file -> "mkdir -p %s && cp %s %s"
                     .formatted(Shell.word(target.toString()), Shell.word(file.toString()),
-                            Shell.word(name.toString()))).map(Secrets::composed));
+                            Shell.word(name.toString())))
+                    .map(Secrets::composed));
         } catch (IOException | UncheckedIOException e) {
             trial.warn("cannot save the plan of this failure: " + e + ". Save it with detsim.planTo");
             return explanation;

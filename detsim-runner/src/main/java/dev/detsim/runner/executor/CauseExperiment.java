@@ -82,7 +82,8 @@ final class CauseExperiment {
     /** A run can have two bugs. If its failure needs nothing at all, every fault would seem to suffice. */
     private List<List<Need>> withFaultsThatSuffice(EntryId failure, Need withoutFaults, RunPlan calm) {
         return withoutFaults.equals(ofCalmRun()) ? List.of(List.of(withoutFaults))
-                : Stream.concat(Stream.of(List.of(withoutFaults)), ofSingleKinds(failure, calm, true).stream()).toList();
+                : Stream.concat(Stream.of(List.of(withoutFaults)), ofSingleKinds(failure, calm, true).stream())
+                        .toList();
     }
 
     /** The cases of the fault searches are like that, and need no recording. */
@@ -131,7 +132,8 @@ final class CauseExperiment {
             return single;
         }
         for (var kind : kindsOf(plan)) {
-            if (needed.size() > 2 && fails(failure, only(plan, other -> needed.contains(other) && !other.equals(kind)))) {
+            if (needed.size() > 2
+                    && fails(failure, only(plan, other -> needed.contains(other) && !other.equals(kind)))) {
                 needed.remove(kind);
             }
         }
@@ -154,7 +156,8 @@ final class CauseExperiment {
         Predicate<List<FaultEvent>> fails = some -> fails(failure, plan.struck(some));
         if (faults.getFirst().kind() == FaultKind.SLOW_LINK) {
             return need.lasting(new Margins<FaultEvent>(fault -> TimeUnit.MILLISECONDS.toNanos(fault.strength()),
-                    (fault, nanos) -> fault.withStrength((int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos))), fails)
+                    (fault, nanos) -> fault.withStrength((int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(nanos))),
+                    fails)
                     .of(faults));
         }
         return faults.getFirst().kind() == FaultKind.PAUSE

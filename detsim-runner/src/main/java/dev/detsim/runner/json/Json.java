@@ -42,7 +42,8 @@ public final class Json {
     private static GsonBuilder builder() {
         JsonSerializer<Object> asText = (value, type, context) -> new JsonPrimitive(value.toString());
         return new GsonBuilder().setStrictness(Strictness.STRICT).setObjectToNumberStrategy(ToNumberPolicy.BIG_DECIMAL)
-                .registerTypeAdapter(String.class, new Texts().nullSafe()).registerTypeHierarchyAdapter(Enum.class, asText)
+                .registerTypeAdapter(String.class, new Texts().nullSafe())
+                .registerTypeHierarchyAdapter(Enum.class, asText)
                 .registerTypeHierarchyAdapter(Temporal.class, asText).registerTypeAdapterFactory(new Optionals())
                 .setExclusionStrategies(new Unwritten());
     }

@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplayScripts implements Replays {
     private static final Set<String> OUTPUT = Set.of("target", "build", "out", "bin");
-    private static final Pattern VARIABLES = Pattern.compile("(?i:DETSIM_?AGENT)\\w*|MAVEN_PROJECTBASEDIR|LANG|LC_.*|TZ");
+    private static final Pattern VARIABLES =
+            Pattern.compile("(?i:DETSIM_?AGENT)\\w*|MAVEN_PROJECTBASEDIR|LANG|LC_.*|TZ");
     private static final String SCRIPT =
             """
                     #!/bin/sh

@@ -158,9 +158,11 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
             if (file != null) {
                 Files.deleteIfExists(file);
             }
-            throw new IOException(("cannot start a JVM for simulations: expected a writable directory with free space in"
-                    + " [%s] (%s). Free some space, or set java.io.tmpdir to another directory")
-                    .formatted(System.getProperty("java.io.tmpdir"), e.getMessage()), e);
+            throw new IOException(
+                    ("cannot start a JVM for simulations: expected a writable directory with free space in"
+                            + " [%s] (%s). Free some space, or set java.io.tmpdir to another directory")
+                            .formatted(System.getProperty("java.io.tmpdir"), e.getMessage()),
+                    e);
         }
     }
 

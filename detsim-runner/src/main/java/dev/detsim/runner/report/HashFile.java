@@ -51,7 +51,8 @@ public final class HashFile implements Listener {
                 change.to(open);
             } catch (IOException e) {
                 throw new UncheckedIOException("detsim.hashes [" + file
-                        + "]: expected a writable file. Check that its directory exists, is writable and has free space.", e);
+                        + "]: expected a writable file. Check that its directory exists, is writable and has free space.",
+                        e);
             }
         }
     }

@@ -27,9 +27,10 @@ public final class IneffectiveFaults {
                     injected faults had no effect in %s: %s. Expected at least one effect from each fault kind that is injected \
                     %d times or more in a sweep of %d seeds or more. Keep the nodes busy while faults are injected, or remove this \
                     kind from your Faults.%s""";
-    private static final String SCRIPTED = """
-            faults that the test asks for met no traffic in %s: %s. Expected each to select a packet, a connection or a lookup \
-            in at least one seed. Check its nodes, ports and filters, and start it before the traffic, or remove the call.""";
+    private static final String SCRIPTED =
+            """
+                    faults that the test asks for met no traffic in %s: %s. Expected each to select a packet, a connection or a lookup \
+                    in at least one seed. Check its nodes, ports and filters, and start it before the traffic, or remove the call.""";
     private static final String AMONG_TARGETS = " Partitions and slow links affect only the links between the nodes"
             + " that you pass to sim.faults, so also pass the nodes that they talk to.";
     private static final String PROTOCOLS =
@@ -107,7 +108,8 @@ public final class IneffectiveFaults {
                 ineffective(tally).stream().filter(fails(tally).negate()).map(kind -> spoken(tally, List.of(kind))),
                 unmetCalls(tally).filter(call -> !callFails(tally, call)).map(call -> "[" + call + "]")).toList();
         return faults.isEmpty() ? Optional.empty()
-                : Optional.of("these faults had no effect, so the sweep did not test them: " + String.join("; ", faults));
+                : Optional
+                        .of("these faults had no effect, so the sweep did not test them: " + String.join("; ", faults));
     }
 
     /** Returns the warning for a sweep in which most seeds were over before their first fault. */

@@ -74,7 +74,8 @@ public final class ReproduceCommand {
     /** Returns the beginning of a command. {@code detsim.command} is free text, in which only the names of the build's parts are safe. */
     private static String called(LaunchTool tool, Settings options) {
         options.output().command()
-                .ifPresent(given -> BUILD_PART.matcher(given).results().forEach(part -> Secrets.composed(part.group())));
+                .ifPresent(
+                        given -> BUILD_PART.matcher(given).results().forEach(part -> Secrets.composed(part.group())));
         var command = options.output().command().map(Secrets::mask).orElse(tool.program() + " " + tool.task());
         return PROGRAM.matcher(command).replaceFirst(Matcher.quoteReplacement(tool.program()));
     }

@@ -22,16 +22,20 @@ public final class ThrowingOperations {
     /** Returns the message that fails the sweep, if there is one. */
     public static Optional<String> message(Tally tally) {
         var names = failing(tally);
-        return names.isEmpty() ? Optional.empty() : Optional.of("""
-                nothing checked: every call of the operations %s threw an exception in %s. Expected each operation to return at \
-                least once. Prepare the object and its model, or raise Workload.operations, so that \
-                the calls reach the state that they need.""".formatted(names, Figures.count(tally.seeds(), "seed")));
+        return names.isEmpty() ? Optional.empty()
+                : Optional
+                        .of("""
+                                nothing checked: every call of the operations %s threw an exception in %s. Expected each operation to return at \
+                                least once. Prepare the object and its model, or raise Workload.operations, so that \
+                                the calls reach the state that they need."""
+                                .formatted(names, Figures.count(tally.seeds(), "seed")));
     }
 
     /** Returns the operations for which the sweep fails. */
     static List<String> failing(Tally tally) {
         return calls(tally).entrySet().stream()
-                .filter(operation -> (tally.isWhole() || tally.seeds() >= LEAST) && operation.getValue() >= LEAST).map(Map.Entry::getKey).toList();
+                .filter(operation -> (tally.isWhole() || tally.seeds() >= LEAST) && operation.getValue() >= LEAST)
+                .map(Map.Entry::getKey).toList();
     }
 
     /** Returns whether some operation has only thrown so far. */
@@ -43,8 +47,9 @@ public final class ThrowingOperations {
     static Optional<String> warning(Tally tally) {
         var names = calls(tally);
         failing(tally).forEach(names::remove);
-        return names.isEmpty() ? Optional.empty() : Optional.of("every call of these operations threw an exception, so run more seeds to test them: "
-                + names.keySet());
+        return names.isEmpty() ? Optional.empty()
+                : Optional.of("every call of these operations threw an exception, so run more seeds to test them: "
+                        + names.keySet());
     }
 
     /** Returns the number of calls of each operation that has never returned. */

@@ -114,7 +114,8 @@ public final class SeedSearch implements Search {
 
     private static boolean hasDeclaredSeeds(Trial trial) {
         var mode = trial.settings().mode();
-        return (mode instanceof Mode.Sweep || mode instanceof Mode.Merge) && trial.settings().overrides().seeds().isEmpty();
+        return (mode instanceof Mode.Sweep || mode instanceof Mode.Merge)
+                && trial.settings().overrides().seeds().isEmpty();
     }
 
     private static Coverage coverage(Runs runs, Trial trial, SweepResult result) {

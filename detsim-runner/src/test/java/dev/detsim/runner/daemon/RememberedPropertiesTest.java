@@ -16,7 +16,8 @@ class RememberedPropertiesTest {
     @CsvSource({"setProperty tls old, setProperty tls newer, true, true", "setProperty, setProperty tls, true, true",
         "setProperty tls, none, true, true", "setProperty tls, setProperty tls, false, true",
         "SetSystemProperty tls, SetSystemProperty tls on, true, true", "setProperty tls, setProperty tls, true, false",
-        "getProperty tls, getProperty tls edited, false, false", "setProperty tls.x, setProperty tls.x y, false, false"})
+        "getProperty tls, getProperty tls edited, false, false",
+        "setProperty tls.x, setProperty tls.x y, false, false"})
     void onlyASetterOfARememberedPropertyLimitsTheDaemon(String before, String after, boolean hasSameTests,
             boolean isOutdated, @TempDir Path root) throws IOException {
         var files = List.of(write(root, before));

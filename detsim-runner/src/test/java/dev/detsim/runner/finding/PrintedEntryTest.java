@@ -25,7 +25,8 @@ class PrintedEntryTest {
 
     @Provide
     Arbitrary<String> texts() {
-        return Arbitraries.of("::", " :: ", ":", " :: id ", " :: id 42", " :: id 0123456789ab", "#", " # ", "\n", "\r\n",
+        return Arbitraries.of("::", " :: ", ":", " :: id ", " :: id 42", " :: id 0123456789ab", "#", " # ", "\n",
+                "\r\n",
                 " ", "\t", "*", "***", "?", "[", "]", "(", ")", "<", "\"", "@0123456789ab", "\\", "é", "注文", "😀",
                 "\u2028", "\u0085", "\uFEFF", "\u001b[31m", "shop", "a.B.c", " in ", "password", "token=", "Bearer ")
                 .list().ofMaxSize(6).map(pieces -> String.join("", pieces));
@@ -53,7 +54,8 @@ class PrintedEntryTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"inventory", "inventory.Shop", "sells_all", "warehouse", "Warehouse.take", "hunter2-canary"})
+    @ValueSource(strings = {"inventory", "inventory.Shop", "sells_all", "warehouse", "Warehouse.take",
+        "hunter2-canary"})
     void aSecretNeitherShowsNorBreaksTheEntry(String secret) throws IOException {
         String name = "inventory.Shop.sells_all";
         String message = "the warehouse has rejected " + secret + " today";

@@ -98,7 +98,8 @@ class ReproduceCommandTest {
                 UserProperties.of("-D", Map.of("login", "stockroom")), false);
         try {
             Secrets.learn("DB_PASSWORD", "stockroom");
-            assertThat(Plain.text(command(tool, Map.of("detsim.command", "mvn -pl stockroom -Pstockroom -Da=stockroom"), test)))
+            assertThat(Plain
+                    .text(command(tool, Map.of("detsim.command", "mvn -pl stockroom -Pstockroom -Da=stockroom"), test)))
                     .isEqualTo("mvn -pl stockroom -Pstockroom -Da=*** -Dtest=T#stockroom \"-Ddetsim.seed=7\"");
             assertThat(ReproduceCommand.advice(tool)).contains("Add -Dlogin=VALUE");
             assertThat(Plain.text(command(ORDERS, Map.of("detsim.command", "gradle :stockroom:test"), test)))

@@ -36,10 +36,13 @@ import org.apache.maven.surefire.api.testset.TestListResolver;
 @Tag("slow")
 class PrintedCommandsTest {
     /** What the JVM allows in the names of classes and methods. */
-    private static final List<String> IN_NAMES = List.of("\"", "'", "`", " ", "  ", "\t", "\n", "\r", "#", "::", ":", ",",
-            "+", "*", "?", "!", "%", "%s", "$", "${x}", "\\", "\\n", "]", "{", "}", "(", ")", "-", "--", "=", "~", "&", "|",
-            "@", "größe", "e\u0301", "日本", "\uD83D\uDE00", "\uD835\uDC00", "\u00A0", "\u2028", "\u201c", "\u001b", "a", "7",
-            "test", "class", "seed", "reproduce: ", "password", "token=", "wrongPassword");
+    private static final List<String> IN_NAMES =
+            List.of("\"", "'", "`", " ", "  ", "\t", "\n", "\r", "#", "::", ":", ",",
+                    "+", "*", "?", "!", "%", "%s", "$", "${x}", "\\", "\\n", "]", "{", "}", "(", ")", "-", "--", "=",
+                    "~", "&", "|",
+                    "@", "größe", "e\u0301", "日本", "\uD83D\uDE00", "\uD835\uDC00", "\u00A0", "\u2028", "\u201c",
+                    "\u001b", "a", "7",
+                    "test", "class", "seed", "reproduce: ", "password", "token=", "wrongPassword");
 
     private record Selected(Map<String, List<String>> selected) implements Subject {
         @Override

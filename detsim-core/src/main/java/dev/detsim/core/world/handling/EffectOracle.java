@@ -94,7 +94,8 @@ record EffectOracle(MainCode code, EffectLog log, List<Row> rows, ErrorPath erro
      * however, takes its earlier writes for stored.
      */
     private boolean isAcknowledgedToCaller() {
-        if (operations().noneMatch(operation -> operation.hasCaller) || error.hasLeftMainCode() || error.hasThrownLater) {
+        if (operations().noneMatch(operation -> operation.hasCaller) || error.hasLeftMainCode()
+                || error.hasThrownLater) {
             return false;
         } else if (log.hasRolledBackSilently(error.thread, error.nanos)) {
             return true;

@@ -153,9 +153,11 @@ public final class Invariants {
         Throwable violation;
         evaluating = invariant;
         try {
-            violation = invariant.reads.evaluate(invariant.holds) ? null : new InvariantViolation(invariant.name, checked);
+            violation =
+                    invariant.reads.evaluate(invariant.holds) ? null : new InvariantViolation(invariant.name, checked);
         } catch (Throwable e) {
-            violation = isTornDown && e instanceof Exception ? null : new InvariantViolation(invariant.name, checked, e);
+            violation =
+                    isTornDown && e instanceof Exception ? null : new InvariantViolation(invariant.name, checked, e);
         }
         evaluating = null;
         if (blocked != null) {

@@ -55,7 +55,8 @@ public final class StaticCopies {
 
         /** A value without changeable state, such as a text or an enum constant, may have come from anywhere. */
         boolean holdsAnyOf(List<Object> objects) {
-            return objectIn(holder, field).filter(held -> objects.stream().anyMatch(object -> object == held)).isPresent()
+            return objectIn(holder, field).filter(held -> objects.stream().anyMatch(object -> object == held))
+                    .isPresent()
                     && (isFinal || new StateDigest(holder, field, true).value() != 0);
         }
     }

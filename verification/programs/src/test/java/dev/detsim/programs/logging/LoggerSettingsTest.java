@@ -42,7 +42,8 @@ class LoggerSettingsTest {
                 new Setting("Log4j's property", () -> System.setProperty("log4j2.level", "TRACE"), log4j),
                 new Setting("Log4j's file",
                         () -> configure("log4j2.configurationFile", "log.properties", "rootLogger.level=TRACE"), log4j),
-                new Setting("Log4j's API", () -> Configurator.setRootLevel(org.apache.logging.log4j.Level.TRACE), log4j),
+                new Setting("Log4j's API", () -> Configurator.setRootLevel(org.apache.logging.log4j.Level.TRACE),
+                        log4j),
                 new Setting("the JDK's file",
                         () -> configure("java.util.logging.config.file", "log.properties", NAME + ".level=ALL"), jdk),
                 new Setting("the JDK's API", () -> Logger.getLogger("").setLevel(java.util.logging.Level.ALL), jdk));

@@ -42,7 +42,8 @@ class ArrowsTest {
     /** Of the agent, it uses only {@code ClassFileReader} and the lookup of options. */
     @Test
     void theCoreKnowsOnlyItselfAndTheHooks() {
-        nothingBut("dev.detsim.core..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS, "dev.detsim.core..");
+        nothingBut("dev.detsim.core..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS,
+                "dev.detsim.core..");
     }
 
     @Test
@@ -68,14 +69,16 @@ class ArrowsTest {
 
     @Test
     void theRunnerKnowsTheCoreAndFindsNetworkAndDisksAtRunTime() {
-        nothingBut("dev.detsim.runner..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS, "dev.detsim.core..",
+        nothingBut("dev.detsim.runner..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS,
+                "dev.detsim.core..",
                 "dev.detsim.runner..");
     }
 
     /** Its entry asks that of the agent whether the JVM is too old. */
     @Test
     void theEngineKnowsTheCoreAndFindsNetworkAndDisksAtRunTime() {
-        nothingBut("dev.detsim.junit..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS, "dev.detsim.core..",
+        nothingBut("dev.detsim.junit..", "dev.detsim", "dev.detsim.api", "dev.detsim.agent", OPTIONS,
+                "dev.detsim.core..",
                 "dev.detsim.runner..", "dev.detsim.junit..");
     }
 

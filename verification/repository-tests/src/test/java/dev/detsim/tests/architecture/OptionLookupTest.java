@@ -31,7 +31,8 @@ class OptionLookupTest {
 
         assertThat(shared).contains("ShareList\\.PROPERTY");
         assertThat(sources.entrySet().stream().flatMap(
-                source -> exactReads(source.getValue(), shared).map(read -> source.getKey().getFileName() + ": " + read)))
+                source -> exactReads(source.getValue(), shared)
+                        .map(read -> source.getKey().getFileName() + ": " + read)))
                 .as("read options with OptionLookup or OptionValues, which accept every spelling")
                 // An unsupported JUnit cannot list its parameters.
                 .containsExactly("SkipOption.java: .get(KEY)");

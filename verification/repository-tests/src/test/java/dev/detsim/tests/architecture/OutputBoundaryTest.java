@@ -51,7 +51,8 @@ class OutputBoundaryTest {
         assertThat(writers(Product.CLASSES.stream()
                 .filter(type -> type.getPackageName().matches("dev\\.detsim(\\.(core|runner|junit|net)\\b.*)?"))))
                 .as("A new output must pass its text through Secrets.mask. Then add its class to a list of this test")
-                .isSubsetOf(Stream.of(MASKED, PLANS, NO_DATA, NO_OUTPUT, UNSIMULATED, PUBLISHED).flatMap(List::stream).toList());
+                .isSubsetOf(Stream.of(MASKED, PLANS, NO_DATA, NO_OUTPUT, UNSIMULATED, PUBLISHED).flatMap(List::stream)
+                        .toList());
     }
 
     @Test

@@ -25,8 +25,9 @@ class SeedBoundaryTest {
     /** These run only for a test that has a {@code Sim}, or in a search that does not skip seeds. */
     private static final List<String> NOT_IN_PLAIN_SEEDS = List.of("WorldSim", "Nemesis", "CallSites", "Variants");
     /** These create the {@link Seed}, or name the seed in plans and output. {@code Detsim.where} records its own use of {@code RunLog}. */
-    private static final List<String> NAMING = List.of("World", "WorldRun", "RunOptions", "RunPlan", "PlanText", "RunLog",
-            "Endings", "SlowRuns");
+    private static final List<String> NAMING =
+            List.of("World", "WorldRun", "RunOptions", "RunPlan", "PlanText", "RunLog",
+                    "Endings", "SlowRuns");
 
     /** A class that breaks the rule. */
     record TakesTheKey(RunPlan plan) {
@@ -49,7 +50,8 @@ class SeedBoundaryTest {
     }
 
     private static List<String> usersIn(JavaClasses classes) {
-        return classes.stream().filter(type -> type.getAccessesFromSelf().stream().anyMatch(SeedBoundaryTest::isUnrecorded))
+        return classes.stream()
+                .filter(type -> type.getAccessesFromSelf().stream().anyMatch(SeedBoundaryTest::isUnrecorded))
                 .map(type -> type.getSimpleName()).distinct().toList();
     }
 

@@ -21,7 +21,8 @@ class BaselineCauseTest {
     /** The entries come from other seeds than those that they must excuse. */
     @ParameterizedTest
     @CsvSource({"delayThenRace, delay@[12]ms, preemption", "raceThenDelay, preemption, delay@[12]ms",
-        "marginShrinks, delay@32ms, delay@[12]ms", "inputThenRace, undisturbed, preemption", "killThenPause, kill, pause@128ms",
+        "marginShrinks, delay@32ms, delay@[12]ms", "inputThenRace, undisturbed, preemption",
+        "killThenPause, kill, pause@128ms",
         "wakeupThenRace, wakeup, preemption", "leaseShrinks, pause@1024ms, pause@(16|32)ms"})
     void anotherCauseNeedsItsOwnEntry(String test, String accepted, String other) throws Exception {
         var entries = build(test).withBaseline(List.of()).run().newEntries();

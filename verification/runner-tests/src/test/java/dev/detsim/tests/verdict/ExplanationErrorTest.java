@@ -32,8 +32,10 @@ class ExplanationErrorTest {
     void aFullDiskIsNotCalledABugOfDetsim() throws Exception {
         var result = Build.of(home, Samples.class, "failsOnAFullDisk").run().expect("failsOnAFullDisk", FAILED);
 
-        assertThat(result.console()).contains("order 7 is missing", "could not explain this failure in full: cannot write",
-                "No space left on device").doesNotContain("Please report");
+        assertThat(result.console())
+                .contains("order 7 is missing", "could not explain this failure in full: cannot write",
+                        "No space left on device")
+                .doesNotContain("Please report");
     }
 
     static class Samples {

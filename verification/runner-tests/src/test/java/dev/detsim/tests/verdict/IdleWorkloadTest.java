@@ -57,7 +57,8 @@ class IdleWorkloadTest {
     @Tag("slow")
     void anOperationThatReturnsInNoSeedFailsTheSweep(@TempDir Path home) throws Exception {
         assertThat(Build.of(home, Sample.class, "makesOneCall").run().expectStatus(1).console()).contains(
-                "FAILED: never true: pop returns", "every call of the operations [pop] threw an exception in 150 seeds");
+                "FAILED: never true: pop returns",
+                "every call of the operations [pop] threw an exception in 150 seeds");
         assertThat(Build.of(home, Sample.class, "makesTwoCalls").run().expectStatus(0).console())
                 .doesNotContain("every call");
     }

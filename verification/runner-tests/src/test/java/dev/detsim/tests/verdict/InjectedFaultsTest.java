@@ -165,7 +165,8 @@ class InjectedFaultsTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {"1 | an exception of H2", "3 | org.h2.jdbc.JdbcBatchUpdateException[-3, -3, -3]"})
+    @CsvSource(delimiter = '|', value = {"1 | an exception of H2",
+        "3 | org.h2.jdbc.JdbcBatchUpdateException[-3, -3, -3]"})
     void aFailedStatementOfH2LeavesItsTransactionUsable(int rows, String thrown) {
         assertThat(injecting("jdbc", "insert", "SQL_ERROR", () -> insertTwice(rows, rows)))
                 .containsExactly(thrown, thrown, "1");

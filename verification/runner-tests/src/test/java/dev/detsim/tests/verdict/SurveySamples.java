@@ -100,7 +100,8 @@ final class SurveySamples {
 
         @Test
         void orderOfEnumConstants() {
-            assertNotEquals(DayOfWeek.MONDAY, new HashSet<>(List.of(DayOfWeek.MONDAY, DayOfWeek.FRIDAY)).iterator().next());
+            assertNotEquals(DayOfWeek.MONDAY,
+                    new HashSet<>(List.of(DayOfWeek.MONDAY, DayOfWeek.FRIDAY)).iterator().next());
         }
 
         @Test

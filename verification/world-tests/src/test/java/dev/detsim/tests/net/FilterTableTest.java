@@ -85,7 +85,8 @@ class FilterTableTest {
     }
 
     enum Verb {
-        HOLD, HOLD_IN_FLIGHT, CUT, CUT_IN_FLIGHT, LOSS, CORRUPTION, RULE, SLOW, LONG_TAIL, REORDERING, BANDWIDTH, DUPLICATION;
+        HOLD, HOLD_IN_FLIGHT, CUT, CUT_IN_FLIGHT, LOSS, CORRUPTION, RULE, SLOW, LONG_TAIL, REORDERING, BANDWIDTH,
+        DUPLICATION;
 
         Fault apply(Traffic traffic) {
             return switch (this) {
@@ -106,7 +107,8 @@ class FilterTableTest {
         int during(Probe probe, Filter filter) {
             boolean isStream = probe.transport() == Transport.TCP;
             boolean isQueueEmpty = probes().stream()
-                    .noneMatch(other -> other.isFromA() == probe.isFromA() && other.length() > 0 && filter.selects(other));
+                    .noneMatch(
+                            other -> other.isFromA() == probe.isFromA() && other.length() > 0 && filter.selects(other));
             return this == DUPLICATION ? isStream ? 1 : 2 : this == BANDWIDTH && isQueueEmpty ? 1 : 0;
         }
 

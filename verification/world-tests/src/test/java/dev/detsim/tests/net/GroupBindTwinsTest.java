@@ -162,7 +162,8 @@ class GroupBindTwinsTest {
 
     private static DatagramChannel member(Node node, String address) throws Exception {
         return node.call(() -> {
-            var channel = bound(address.contains(":") ? DatagramChannel.open() : DatagramChannel.open(INET), address, 7500);
+            var channel =
+                    bound(address.contains(":") ? DatagramChannel.open() : DatagramChannel.open(INET), address, 7500);
             if (InetAddress.ofLiteral(address).isMulticastAddress()) {
                 channel.join(InetAddress.ofLiteral(address), NetworkInterface.getByName("eth0"));
             }

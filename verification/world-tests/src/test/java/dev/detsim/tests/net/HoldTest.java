@@ -110,7 +110,8 @@ class HoldTest {
     }
 
     private static long packets(TwoNodes nodes) {
-        return nodes.network().sent(nodes.a(), nodes.b()).packets() + nodes.network().sent(nodes.b(), nodes.a()).packets();
+        return nodes.network().sent(nodes.a(), nodes.b()).packets()
+                + nodes.network().sent(nodes.b(), nodes.a()).packets();
     }
 
     /** The three segments are due at the same time. */

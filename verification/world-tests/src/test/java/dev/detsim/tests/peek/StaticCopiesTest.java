@@ -66,9 +66,11 @@ class StaticCopiesTest {
     @Test
     void eachWayToChangeItsStateFails() {
         assertMisreads("VOTES", checking(() -> Leader.VOTES.get() < 2, () -> Leader.VOTES.addAndGet(2)));
-        assertMisreads("SESSIONS", checking(() -> Leader.SESSIONS.values().size() < 2, () -> Leader.SESSIONS.put("a", "")));
+        assertMisreads("SESSIONS",
+                checking(() -> Leader.SESSIONS.values().size() < 2, () -> Leader.SESSIONS.put("a", "")));
         assertMisreads("DEFAULTS",
-                checking(() -> Objects.equals(Leader.DEFAULTS.get("quorum"), 2), () -> Leader.DEFAULTS.put("quorum", 1)));
+                checking(() -> Objects.equals(Leader.DEFAULTS.get("quorum"), 2),
+                        () -> Leader.DEFAULTS.put("quorum", 1)));
         assertMisreads("MATCHED", checking(() -> Leader.MATCHED[2] == 0, () -> Leader.MATCHED[2] = 1));
         assertMisreads("INSTANCE",
                 checking(() -> Leader.INSTANCE.entries.isEmpty(), () -> Leader.INSTANCE.entries.add("a")));

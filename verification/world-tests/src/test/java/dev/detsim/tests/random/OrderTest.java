@@ -176,7 +176,8 @@ class OrderTest {
     /** Each value could be computed once for all worlds, if it did not depend on an order. */
     private static final class Constants {
         static final String JOINED = String.join(",", Set.of("a", "b", "c", "d", "e", "f", "g"));
-        static final String CONCATENATED = "known: " + Map.of("a", 1, "b", 2, "c", 3, "d", 4, "e", 5, "f", 6, "g", 7, "h", 8, "i", 9, "j", 10);
+        static final String CONCATENATED =
+                "known: " + Map.of("a", 1, "b", 2, "c", 3, "d", 4, "e", 5, "f", 6, "g", 7, "h", 8, "i", 9, "j", 10);
         static final String NESTED = String.valueOf(List.of(Optional.of(Set.of(1, 3, 5, 7, 9, 11, 13, 15, 17, 19))));
         static final String OF_METHOD = Texts.names();
         static final String OF_ENUMS = new HashSet<>(List.of(Colour.values())).toString();

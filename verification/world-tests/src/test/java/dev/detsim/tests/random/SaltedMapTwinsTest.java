@@ -75,6 +75,7 @@ class SaltedMapTwinsTest {
         var filledInside = new HashSet<UnicodeScript>();
         Simulator.seed(1).run(_ -> filledInside.addAll(KEYS));
         assertThat(filledInside.containsAll(KEYS)).isTrue();
-        Simulator.seed(2).run(_ -> assertThat(filledInside.containsAll(KEYS) && filledOutside.containsAll(KEYS)).isTrue());
+        Simulator.seed(2)
+                .run(_ -> assertThat(filledInside.containsAll(KEYS) && filledOutside.containsAll(KEYS)).isTrue());
     }
 }

@@ -281,7 +281,8 @@ class EvidenceTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @CsvSource({"kv, no swap, not linearizable", "kv, cas, never succeeded: cas", "lock, no grant, never succeeded: lock",
+    @CsvSource({"kv, no swap, not linearizable", "kv, cas, never succeeded: cas",
+        "lock, no grant, never succeeded: lock",
         "lock, client2 no grant, ended: client2.", "lists, append, never succeeded: transaction with appends"})
     void anOperationThatIsAlwaysRefusedFails(String system, String pattern, String expected) {
         assertThat(outcome(system, pattern, 0, NEVER)).contains(expected);
