@@ -10,6 +10,7 @@ public interface Condition extends BooleanSupplier {
 
     /** Returns {@link #holds}, and throws a checked exception as the cause of an {@link AssertionError}. */
     @Override
+    @SuppressWarnings("FunctionalInterfaceMethodChanged") // As a subtype, it is the overload that a lambda gets.
     default boolean getAsBoolean() {
         try {
             return holds();

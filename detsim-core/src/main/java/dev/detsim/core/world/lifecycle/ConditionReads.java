@@ -29,9 +29,6 @@ public final class ConditionReads extends DetsimInspector {
     private static final int MOST_WALKS = 64;
     private static final Object[] NONE = {};
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
-    private static final DetsimFrames.Unfiltered<List<StackFrame>> INNERMOST = frames -> frames
-            .filter(frame -> ProgramFrames.isOfProgram(frame.getClassName()) && !DetsimFrames.isAdded(frame)).limit(2)
-            .toList();
     private static final ClassValue<List<GetStatic>> INSTRUCTIONS = new ClassValue<>() {
         @Override
         protected List<GetStatic> computeValue(Class<?> type) {
@@ -63,6 +60,15 @@ public final class ConditionReads extends DetsimInspector {
 
     /** A use of a class, with the program's innermost frames. */
     private record Use(int index, DetsimHolder holder, List<StackFrame> frames) {
+    }
+
+    /** Selects the two innermost frames of the program. */
+    private record Innermost() implements DetsimFrames.Unfiltered<List<StackFrame>> {
+        @Override
+        public List<StackFrame> apply(Stream<StackFrame> frames) {
+            return frames.filter(frame -> ProgramFrames.isOfProgram(frame.getClassName()) && !DetsimFrames.isAdded(frame))
+                    .limit(2).toList();
+        }
     }
 
     ConditionReads(StaticCopies copies, DetsimHolderTable process, String name, Class<?> conditionClass) {
@@ -125,7 +131,7 @@ public final class ConditionReads extends DetsimInspector {
             copies.noteInitial(index, holder);
         }
         if (copies.knows(holder) && uses.stream().filter(use -> use.index == index).count() < MOST_WALKS) {
-            uses.add(new Use(index, holder, STACK.walk(INNERMOST)));
+            uses.add(new Use(index, holder, STACK.walk(new Innermost())));
         } else {
             skip(index, holder);
         }
@@ -147,8 +153,8 @@ public final class ConditionReads extends DetsimInspector {
         StackFrame frame = use.frames.getFirst();
         for (GetStatic read : INSTRUCTIONS.get(frame.getDeclaringClass())) {
             if (read.method.equals(frame.getMethodName() + frame.getDescriptor())
-                    && OwnCode.find(read.owner, frame.getDeclaringClass().getClassLoader()) instanceof Class<?> owner
-                    && use.holder.declaringClass().isAssignableFrom(owner)) {
+                    && Optional.ofNullable(OwnCode.find(read.owner, frame.getDeclaringClass().getClassLoader()))
+.filter(use.holder.declaringClass()::isAssignableFrom).isPresent()) {
                 lastRead = use.frames.stream().map(StackFrame::toStackTraceElement).toArray(StackTraceElement[]::new);
                 copies.read(this, use.holder, read.field);
             }

@@ -108,7 +108,7 @@ public final class StaticCopies {
                     copies.add(new Copy(index, holder, field, Modifier.isFinal(modifiers)));
                 }
             }
-            return copies;
+            return List.copyOf(copies);
         } catch (LinkageError | NoSuchFieldException fieldTypeIsMissing) {
             return List.of();
         }
