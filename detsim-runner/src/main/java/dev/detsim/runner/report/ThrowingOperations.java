@@ -5,7 +5,6 @@ import dev.detsim.runner.sweep.Tally;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
@@ -53,7 +52,7 @@ public final class ThrowingOperations {
     }
 
     /** Returns the number of calls of each operation that has never returned. */
-    private static SortedMap<String, Long> calls(Tally tally) {
+    private static Map<String, Long> calls(Tally tally) {
         var calls = new TreeMap<String, Long>();
         tally.counters().forEach((counter, spread) -> {
             if (counter.startsWith(CounterNames.WORKLOAD_THROWS)) {

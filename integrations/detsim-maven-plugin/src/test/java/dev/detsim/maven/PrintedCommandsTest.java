@@ -107,9 +107,9 @@ class PrintedCommandsTest {
 
         assertOptions(words.subList(1, 3).stream(), earlier);
         assertThat(words.subList(3, words.size() - 1)).containsExactly("gradle", "test", "--rerun", "--tests");
-        assertThat(words.getLast()).doesNotStartWith("-");
+        assertThat(words.get(words.size() - 1)).doesNotStartWith("-");
         // An asterisk is the only special character of Gradle's filters.
-        assertThat(type + "Test." + method).matches(Stream.of(words.getLast().split("\\*", -1)).map(Pattern::quote)
+        assertThat(type + "Test." + method).matches(Stream.of(words.get(words.size() - 1).split("\\*", -1)).map(Pattern::quote)
                 .collect(Collectors.joining(".*", "(?s)", "")));
     }
 
@@ -121,7 +121,7 @@ class PrintedCommandsTest {
     }
 
     private static Settings settings(Map<String, String> options) {
-        return Settings.of(Knobs.read(new KnobSource(_ -> Optional.empty(), Set.of(), options)));
+        return Settings.of(Knobs.read(new KnobSource(name -> Optional.empty(), Set.of(), options)));
     }
 
     /** Returns the words of a command, as a report prints it and a shell reads it. */

@@ -72,6 +72,7 @@ class LogStatementsTest {
     }
 
     /** Returns for each seed the order of three threads, their time, and the hash codes of a logged and a new object. */
+    @SuppressWarnings("JdkObsolete") // Several threads append.
     private static List<String> observations(Consumer<Object> statements) {
         return LongStream.range(0, SEEDS).mapToObj(seed -> {
             var seen = new StringBuffer();

@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 class LoggerSettingsTest {
     private static final String NAME = "settings";
 
-    private record Setting(String name, Node.Main enable, Callable<Boolean> isEnabled) {
+    record Setting(String name, Node.Main enable, Callable<Boolean> isEnabled) {
         @Override
         public String toString() {
             return name;

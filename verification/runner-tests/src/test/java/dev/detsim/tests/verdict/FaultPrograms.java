@@ -113,6 +113,7 @@ final class FaultPrograms {
     }
 
     /** An unresolved address is no {@code IOException}. */
+    @SuppressWarnings("AddressSelection") // The stub has one address.
     static void knock(int port) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {

@@ -131,6 +131,7 @@ class SpringContextsTest {
     static final class ClosesAndFails extends Closes {
         @Test
         @Override
+        @SuppressWarnings("JUnitMethodInvoked") // The override repeats the inherited test.
         public void closes() {
             super.closes();
         }
@@ -152,6 +153,7 @@ class SpringContextsTest {
     static final class NeedsAndFails extends Needs {
         @Test
         @Override
+        @SuppressWarnings("JUnitMethodInvoked") // The override repeats the inherited test.
         public void needsItOpen() {
             super.needsItOpen();
         }

@@ -194,6 +194,7 @@ final class SurveySamples {
         }
 
         @Test
+        @SuppressWarnings("UnnecessaryAsync") // Resizing this map reads the number of processors.
         void growsAConcurrentMap() {
             var squares = new ConcurrentHashMap<Integer, Integer>();
             for (int i = 0; i < 100; i++) {

@@ -37,7 +37,7 @@ class FilterTableTest {
     }
 
     /** A probe is also the message that a mailbox sends for it. A large message is a vote. */
-    private record Probe(Transport transport, boolean isFromA, int port, boolean isLarge) {
+    record Probe(Transport transport, boolean isFromA, int port, boolean isLarge) {
         int length() {
             return transport == Transport.MAILBOX ? 0 : isLarge ? LONG : 1;
         }

@@ -1,7 +1,6 @@
 package dev.detsim.tests.net;
 
 import static dev.detsim.tests.net.Channels.bytes;
-import static dev.detsim.tests.net.Channels.of;
 import static java.net.StandardProtocolFamily.INET;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,12 +68,12 @@ class GroupBindTwinsTest {
     void whichAddressesCanBeBound(Seen seen) {
         for (String address : List.of(GROUP, "255.255.255.255", LOOPBACK_BROADCAST, "ff0e::75", "ff02::75", "ff01::75",
                 "240.0.0.1")) {
-            seen.answer(of(() -> {
+            seen.answer(Channels.of(() -> {
                 try (var one = new MulticastSocket(at(address, 0)); var other = new DatagramSocket(at(address, 0))) {
                     return one.getLocalAddress() + " " + other.getLocalAddress();
                 }
             }));
-            seen.answer(of(() -> {
+            seen.answer(Channels.of(() -> {
                 try (var server = new ServerSocket(0, 1, InetAddress.ofLiteral(address))) {
                     return server.getInetAddress();
                 }
@@ -129,8 +128,8 @@ class GroupBindTwinsTest {
 
     private static void sends(Seen seen, DatagramChannel sender, InetSocketAddress target) throws IOException {
         try (sender) {
-            seen.answer(of(() -> sender.send(bytes("x"), target)));
-            seen.answer(of(() -> sender.connect(target).socket().getLocalAddress()));
+            seen.answer(Channels.of(() -> sender.send(bytes("x"), target)));
+            seen.answer(Channels.of(() -> sender.connect(target).socket().getLocalAddress()));
         }
     }
 

@@ -19,7 +19,7 @@ final class Leader {
     static final Map<String, String> SESSIONS = new ConcurrentHashMap<>();
     static final int[] MATCHED = new int[3];
     static final Leader INSTANCE = new Leader();
-    static volatile int term;
+    static int term;
     static int inFlight;
     static String role = "follower";
     static @Nullable Leader current;

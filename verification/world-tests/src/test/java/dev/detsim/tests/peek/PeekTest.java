@@ -25,6 +25,7 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 
 /** {@code Node.peek}, and conditions that would wait. */
+@SuppressWarnings({"AddressSelection", "ThreadPriorityCheck"}) // Addresses and the scheduler are simulated.
 class PeekTest {
     private static final Duration SECOND = Duration.ofSeconds(1);
 
@@ -111,7 +112,7 @@ class PeekTest {
                 assertThat(server.peek(() -> {
                     var before = List.of(sim.now(), sim.step(), Leader.term);
                     for (int i = 0; i < 1_000; i++) {
-                        Leader.SESSIONS.containsKey(System.nanoTime() + ":" + Leader.VOTES.get());
+                        assertThat(Leader.SESSIONS.get(System.nanoTime() + ":" + Leader.VOTES.get())).isNull();
                     }
                     return before.equals(List.of(sim.now(), sim.step(), Leader.term));
                 })).contains(true);

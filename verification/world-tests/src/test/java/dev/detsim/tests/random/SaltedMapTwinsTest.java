@@ -65,7 +65,7 @@ class SaltedMapTwinsTest {
         }
         Object read = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())).readObject();
         assertThat(((Set<?>) read).containsAll(KEYS) && ((Set<?>) set.clone()).containsAll(KEYS)).isTrue();
-        set.removeIf(key -> key.ordinal() > 2);
+        set.removeIf(key -> !key.name().startsWith("L"));
         seen.answer(set.stream().sorted().toList());
     }
 

@@ -116,6 +116,7 @@ class EvidenceTest {
         }
     }
 
+    @SuppressWarnings("ArrayRecordComponent") // The clients share the accounts.
     private record Bank(Defect defect, int client, long[] accounts) implements BankWorkload.Client {
         @Override
         public void transfer(int from, int to, long amount) throws Exception {
