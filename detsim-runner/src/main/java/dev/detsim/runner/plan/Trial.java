@@ -53,6 +53,12 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
         return subject.isOrdinary() && settings.mode() instanceof Mode.FlakySearch;
     }
 
+    /** Returns whether it sweeps as many seeds as its test declares. */
+    public boolean hasDeclaredSeeds() {
+        return (settings.mode() instanceof Mode.Sweep || settings.mode() instanceof Mode.Merge)
+                && settings.overrides().seeds().isEmpty();
+    }
+
     /** Prints a line where progress and summaries go. */
     public void print(String line) {
         around.console().err().println(line);

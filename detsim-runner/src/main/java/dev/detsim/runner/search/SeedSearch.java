@@ -6,7 +6,6 @@ import dev.detsim.runner.coverage.Coverage;
 import dev.detsim.runner.coverage.StopReason;
 import dev.detsim.runner.executor.Runs;
 import dev.detsim.runner.executor.SeedRules;
-import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.IneffectiveFaults;
 import dev.detsim.runner.report.NeverHeld;
@@ -97,7 +96,7 @@ public final class SeedSearch implements Search {
                             && needsMoreSeeds(soFar, runs.record(), planned)));
             if (result.passed()) {
                 NeverHeld.expect(result.tally(), trial.subject().type(), UnreachedConditions.due(runs.record()));
-                if (result.tally().seeds() >= planned && hasDeclaredSeeds(trial)) {
+                if (result.tally().seeds() >= planned && trial.hasDeclaredSeeds()) {
                     result.tally().markWhole();
                 }
             }
@@ -110,12 +109,6 @@ public final class SeedSearch implements Search {
             }
             return coverage(runs, trial, result).leavingOut(Summary.leftOut(result));
         }
-    }
-
-    private static boolean hasDeclaredSeeds(Trial trial) {
-        var mode = trial.settings().mode();
-        return (mode instanceof Mode.Sweep || mode instanceof Mode.Merge)
-                && trial.settings().overrides().seeds().isEmpty();
     }
 
     private static Coverage coverage(Runs runs, Trial trial, SweepResult result) {

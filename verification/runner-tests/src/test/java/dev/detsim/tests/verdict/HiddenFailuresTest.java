@@ -191,9 +191,12 @@ class HiddenFailuresTest {
     /** Users keep these lines, so neither they nor the failing lines of the samples may change. */
     @Test
     void identifiersStayTheSameInEveryRelease() throws Exception {
-        assertThat(plain(Broken.class, HangsInTheFirstRow.class).withBaseline(List.of()).run().newEntries())
-                .map(entry -> entry.substring(entry.lastIndexOf(' ') + 1))
-                .containsExactly("1cb03e27b2c4", "ce928b3ba09d");
+        var build = plain(Broken.class, HangsInTheFirstRow.class);
+        var entries = build.withBaseline(List.of()).run().newEntries();
+        assertThat(entries).map(entry -> entry.substring(entry.lastIndexOf(' ') + 1))
+                .containsExactly("1cb03e27b2c4-undisturbed", "ce928b3ba09d-undisturbed");
+        build.withBaseline(entries.stream().map(entry -> entry.replace("-undisturbed", "")).toList()).run()
+                .expectStatus(0);
     }
 
     @Test
