@@ -174,7 +174,8 @@ public interface Node {
      *
      * <p>The function sees the static fields, system properties and clock of the node's process, also while that is paused. No other thread
      * runs meanwhile, and no virtual time passes, so it must only read. If it would wait for a lock, the test fails and names the holder. A class
-     * that the process has not initialized yet has the state that its initializer produces in the test's process.
+     * that the process has not initialized yet has the state that its initializer produces in the test's process. If it fails there, the
+     * result is empty.
      *
      * @return the function's result; empty if the node is {@linkplain #isRunning down}, or if the result is null
      * @throws IllegalStateException if the function throws a checked exception

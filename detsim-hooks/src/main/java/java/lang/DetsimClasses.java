@@ -73,9 +73,11 @@ public final class DetsimClasses {
         DetsimRaces.holder(holder != null ? holder : awaitOther(DetsimHolderTable.current(), index));
     }
 
-    /** An inspector hides initialized classes from the fast path. Code that only inspects does not wait. */
+    /** An inspector hides initialized classes from the fast path. */
     private static DetsimHolder awaitOther(DetsimHolderTable process, int index) {
-        return inspectorOf(process) == null ? process.awaitOther(index) : process.initialized(index);
+        DetsimInspector inspector = inspectorOf(process);
+        DetsimHolder hidden = inspector == null ? null : process.initialized(index);
+        return hidden != null || (inspector != null && !inspector.waits) ? hidden : process.awaitOther(index);
     }
 
     /** Whether all processes share the static state of a class outside the JDK. */

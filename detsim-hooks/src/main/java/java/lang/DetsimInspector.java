@@ -8,11 +8,14 @@ import dev.detsim.hooks.Nullable;
  */
 public abstract class DetsimInspector {
     final DetsimHolderTable process;
+    /** Whether the code waits, as on a real JVM, while another thread initializes a class. */
+    final boolean waits;
     /** The holders that need no interception, by index; null for all classes that the process has initialized. */
     protected Object @Nullable [] known;
 
-    protected DetsimInspector(DetsimHolderTable process) {
+    protected DetsimInspector(DetsimHolderTable process, boolean waits) {
         this.process = process;
+        this.waits = waits;
     }
 
     /** Sets or removes the inspector of the calling thread, which must belong to a world. Returns the previous one. */

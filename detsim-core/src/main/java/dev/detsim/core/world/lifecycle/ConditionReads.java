@@ -72,7 +72,7 @@ public final class ConditionReads extends DetsimInspector {
     }
 
     ConditionReads(StaticCopies copies, DetsimHolderTable process, String name, Class<?> conditionClass) {
-        super(process);
+        super(process, true);
         this.copies = copies;
         this.process = process;
         this.name = name;

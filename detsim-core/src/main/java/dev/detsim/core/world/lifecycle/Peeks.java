@@ -46,10 +46,12 @@ public final class Peeks {
         return result.getPlain();
     }
 
-    private <T> T call(SimProcess process, Callable<T> function) {
+    private <T> @Nullable T call(SimProcess process, Callable<T> function) {
         DetsimInspector before = DetsimInspector.install(new Uninitialized(process.statics()));
         try {
             return processes.spawnIn(process, () -> unchecked(process, function));
+        } catch (NoStateYet _) {
+            return null;
         } finally {
             DetsimInspector.install(before);
         }
@@ -81,7 +83,7 @@ public final class Peeks {
         private final DetsimHolderTable process;
 
         Uninitialized(DetsimHolderTable process) {
-            super(process);
+            super(process, false);
             this.process = process;
         }
 
@@ -93,10 +95,23 @@ public final class Peeks {
             }
             DetsimHolderTable table = initialStates == null ? processes.body().statics().beside() : initialStates;
             initialStates = table;
-            return processes.spawnIn(processes.body(), () -> {
-                table.enter();
-                return table.holder(index, fresh);
-            });
+            try {
+                return processes.spawnIn(processes.body(), () -> {
+                    table.enter();
+                    return table.holder(index, fresh);
+                });
+            } catch (ExceptionInInitializerError | NoClassDefFoundError needsItsNode) {
+                throw new NoStateYet();
+            }
+        }
+    }
+
+    /** Ends a peek at a class that only its own node can initialize, for example because it reads the node's configuration. */
+    private static final class NoStateYet extends Error {
+        private static final long serialVersionUID = 1L;
+
+        NoStateYet() {
+            super(null, null, false, false);
         }
     }
 }

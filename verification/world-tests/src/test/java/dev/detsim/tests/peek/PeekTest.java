@@ -140,6 +140,20 @@ class PeekTest {
     }
 
     @Test
+    void aClassThatOnlyItsNodeCanInitializeIsEmptyUntilThen() {
+        assertThat(failure(sim -> {
+            Node server = sim.node("server").property("port", "7000").main(() -> {
+                Thread.sleep(100);
+                Listener.connections = Listener.PORT;
+                Thread.sleep(100);
+            }).start();
+            assertThat(server.peek(() -> Listener.connections)).isEmpty();
+            sim.always("few connections", () -> server.peek(() -> Listener.connections).orElse(0) < 10);
+            Thread.sleep(1_000);
+        })).hasMessageContaining("[few connections] does not hold");
+    }
+
+    @Test
     void aCheckedExceptionNamesTheNode() {
         passing(sim -> assertThatThrownBy(() -> serve(sim, () -> {}).peek(() -> {
             throw new IOException("closed");
