@@ -10,6 +10,7 @@ import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
@@ -199,7 +200,8 @@ class SpringContextsTest {
     void aClassWhoseContextWasReplacedIsNotBlamed() throws Exception {
         var result = of(List.of(Closes.class, ClosesAFreshOne.class, Needs.class)).run().expect("needsItOpen", FAILED);
 
-        assertThat(result.console()).contains("detsim.after=" + ClosesAFreshOne.class.getName() + " ");
+        assertThat(result.console())
+                .containsPattern(Pattern.quote("detsim.after=" + ClosesAFreshOne.class.getName()) + "[' ]");
     }
 
     /** A tag filter makes such a selection too. */
