@@ -1,11 +1,9 @@
 package dev.detsim.tests.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
-import dev.detsim.runner.SeedSweep;
 import dev.detsim.tests.sharing.SharesJvms;
 import dev.detsim.workload.CounterWorkload;
 import dev.detsim.workload.ObjectWorkload;
@@ -33,6 +31,25 @@ class IdleWorkloadTest {
         @SuppressWarnings("NullAway") // The operation is meant to throw.
         void addsNull(Sim sim) throws Exception {
             deque().action("add nothing", deque -> deque.add(null)).run(sim);
+        }
+
+        @Simulation(seeds = 2)
+        void oneClientCannotWrite(Sim sim) throws Exception {
+            var sum = new AtomicLong();
+            new CounterWorkload(client -> new CounterWorkload.Client() {
+                @Override
+                public void add(long delta) throws IOException {
+                    if (client == 1) {
+                        throw new IOException("read-only");
+                    }
+                    sum.addAndGet(delta);
+                }
+
+                @Override
+                public long read() {
+                    return sum.get();
+                }
+            }).operations(10).run(sim);
         }
 
         @Simulation(seeds = 150)
@@ -71,24 +88,9 @@ class IdleWorkloadTest {
 
     @Test
     @Tag("slow")
-    void aClientWhoseWritesKeepFailingShrinksToAFewOperations() {
-        assertThatThrownBy(() -> SeedSweep.seeds(2).run(sim -> {
-            var sum = new AtomicLong();
-            new CounterWorkload(client -> new CounterWorkload.Client() {
-                @Override
-                public void add(long delta) throws IOException {
-                    if (client == 1) {
-                        throw new IOException("read-only");
-                    }
-                    sum.addAndGet(delta);
-                }
-
-                @Override
-                public long read() {
-                    return sum.get();
-                }
-            }).operations(10).run(sim);
-        })).asString().contains("some kept failing after the faults", "[client2: add ", "Replay: verified")
+    void aClientWhoseWritesKeepFailingShrinksToAFewOperations(@TempDir Path home) throws Exception {
+        assertThat(Build.of(home, Sample.class, "oneClientCannotWrite").with("explain=5m").run().expectStatus(1).output())
+                .contains("some kept failing after the faults", "[client2: add ", "Replay: verified")
                 .containsPattern("Minimal trigger: [1-4] operations? ");
     }
 }
