@@ -246,7 +246,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
         /** Returns one copy of a part for each of its causes, so that the entry for one does not excuse another in the same run. */
         private List<FailurePart> byCause(String id, FailurePart part) {
             if (controls.undisturbedFailures(raw.seed()).contains(part.id())) {
-                return List.of(needing(part, List.of(subject.before().isEmpty() ? Need.UNDISTURBED : Need.ORDER)));
+                return List.of(needing(part, List.of(followsOtherTests() ? Need.ORDER : Need.UNDISTURBED)));
             } else if (!triggers.placed().isEmpty()
                     && rules.identity.profile(raw.of(id)).basis() == FailureProfile.Basis.TRIGGER) {
                 return List.of(part.after(triggers, raw.of(id)));
@@ -254,6 +254,11 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             // A saved case takes the conditions of the entry that its search has printed.
             var saved = acceptedIds(part).filter(own -> triggers.areLost() && own.isPlaced()).findFirst();
             return saved.map(own -> List.of(part.as(own))).orElseGet(() -> byExperiment(part));
+        }
+
+        /** A saved plan names the earlier tests itself. */
+        private boolean followsOtherTests() {
+            return !subject.before().isEmpty() || options.plan().settings().get(PlanSettings.Option.AFTER).isPresent();
         }
 
         /** Without control runs, any entry for the failure applies. Such a run is classified again when its test has its turn. */
