@@ -109,8 +109,9 @@ class PrintedCommandsTest {
         assertThat(words.subList(3, words.size() - 1)).containsExactly("gradle", "test", "--rerun", "--tests");
         assertThat(words.get(words.size() - 1)).doesNotStartWith("-");
         // An asterisk is the only special character of Gradle's filters.
-        assertThat(type + "Test." + method).matches(Stream.of(words.get(words.size() - 1).split("\\*", -1)).map(Pattern::quote)
-                .collect(Collectors.joining(".*", "(?s)", "")));
+        assertThat(type + "Test." + method)
+                .matches(Stream.of(words.get(words.size() - 1).split("\\*", -1)).map(Pattern::quote)
+                        .collect(Collectors.joining(".*", "(?s)", "")));
     }
 
     private static void assertOptions(Stream<String> assignments, String earlier) {

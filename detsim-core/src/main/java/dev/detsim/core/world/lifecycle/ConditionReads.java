@@ -66,7 +66,8 @@ public final class ConditionReads extends DetsimInspector {
     private record Innermost() implements DetsimFrames.Unfiltered<List<StackFrame>> {
         @Override
         public List<StackFrame> apply(Stream<StackFrame> frames) {
-            return frames.filter(frame -> ProgramFrames.isOfProgram(frame.getClassName()) && !DetsimFrames.isAdded(frame))
+            return frames
+                    .filter(frame -> ProgramFrames.isOfProgram(frame.getClassName()) && !DetsimFrames.isAdded(frame))
                     .limit(2).toList();
         }
     }
@@ -154,7 +155,7 @@ public final class ConditionReads extends DetsimInspector {
         for (GetStatic read : INSTRUCTIONS.get(frame.getDeclaringClass())) {
             if (read.method.equals(frame.getMethodName() + frame.getDescriptor())
                     && Optional.ofNullable(OwnCode.find(read.owner, frame.getDeclaringClass().getClassLoader()))
-.filter(use.holder.declaringClass()::isAssignableFrom).isPresent()) {
+                            .filter(use.holder.declaringClass()::isAssignableFrom).isPresent()) {
                 lastRead = use.frames.stream().map(StackFrame::toStackTraceElement).toArray(StackTraceElement[]::new);
                 copies.read(this, use.holder, read.field);
             }

@@ -89,7 +89,8 @@ class IdleWorkloadTest {
     @Test
     @Tag("slow")
     void aClientWhoseWritesKeepFailingShrinksToAFewOperations(@TempDir Path home) throws Exception {
-        assertThat(Build.of(home, Sample.class, "oneClientCannotWrite").with("explain=5m").run().expectStatus(1).output())
+        assertThat(
+                Build.of(home, Sample.class, "oneClientCannotWrite").with("explain=5m").run().expectStatus(1).output())
                 .contains("some kept failing after the faults", "[client2: add ", "Replay: verified")
                 .containsPattern("Minimal trigger: [1-4] operations? ");
     }
