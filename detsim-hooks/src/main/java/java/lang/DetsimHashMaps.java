@@ -1,5 +1,6 @@
 package java.lang;
 
+import java.nio.file.OpenOption;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -71,7 +72,7 @@ final class DetsimHashMaps {
         for (Object bucket : table) {
             for (Object node = bucket; node != null; node = U.getReference(node, NEXT)) {
                 Object key = ((Map.Entry<?, ?>) node).getKey();
-                if (!(key instanceof Enum || key instanceof Class) || node.getClass() != NODE) {
+                if (!isSalted(key) || node.getClass() != NODE) {
                     return;
                 } else if (first != null) {
                     salt(map, table, new Object[] {first, node}, world.identifiers.mapSalt());
@@ -80,6 +81,11 @@ final class DetsimHashMaps {
                 first = node;
             }
         }
+    }
+
+    /** The JDK collects the options of each file that it opens in a set. Finding out who has filled a set takes a stack walk. */
+    private static boolean isSalted(Object key) {
+        return key instanceof Class || (key instanceof Enum && !(key instanceof OpenOption));
     }
 
     private static void salt(Object map, Object[] table, Object[] nodes, long bits) {

@@ -1,13 +1,11 @@
 package java.lang;
 
-import jdk.internal.misc.Unsafe;
 
 /**
  * Estimates the real duration of the iterations of one thread's polling loop. Counting all work would slow the loop down, so it samples
  * single iterations. The cheaper of the last two samples sets the price, because an overestimate could make a timeout expire.
  */
 public final class DetsimIterationCost {
-    private static final Unsafe U = Unsafe.getUnsafe();
     /** Iterations between two samples, after an expensive and after a cheap one. They are prime, so that samples do not follow a batch size. */
     private static final int SHORT_INTERVAL = 13;
     private static final int LONG_INTERVAL = 4_093;
@@ -49,7 +47,7 @@ public final class DetsimIterationCost {
     public void running(boolean isRunning) {
         if (isRegistered != (isRunning && isSampling)) {
             isRegistered = !isRegistered;
-            U.getAndAddInt(DetsimPollingLoops.SAMPLING, Unsafe.ARRAY_INT_BASE_OFFSET, isRegistered ? 1 : -1);
+            DetsimPollingLoops.listen(isRegistered);
         }
     }
 

@@ -1,11 +1,22 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MutableCallSite;
+import jdk.internal.vm.annotation.ForceInline;
+import jdk.internal.vm.annotation.Stable;
 
 /** Follows a program for the search of error handling. Its methods run on the thread that causes the event, and may inject a fault there. */
 public abstract class DetsimObserver {
-    /** The number of running worlds that have an observer. It is all that the hooks read in the others. */
-    static int worlds;
+    /**
+     * Has the target {@link #off} until the first world of the JVM gets an observer. Both JIT compilers treat the target of a call site as a
+     * constant, so they leave the hooks out, and discard the code when the target changes. It is never invoked.
+     */
+    @Stable
+    private static @Nullable MutableCallSite hooks;
+    @Stable
+    private static @Nullable MethodHandle off;
 
     /** Whether it wants to hear of {@link #returns} in the main code too. */
     public boolean followsMainCode;
@@ -14,9 +25,33 @@ public abstract class DetsimObserver {
     protected DetsimObserver() {
     }
 
+    /** Creates the switch of the hooks. Call once, before the first world. */
+    public static void install() {
+        off = MethodHandles.constant(Object.class, "off");
+        hooks = new MutableCallSite(off);
+    }
+
+    /** Turns the hooks on for the rest of the JVM's life. */
+    static void enableHooks() {
+        DetsimMode.enterReal();
+        try {
+            if (hooks != null && hooks.getTarget() == off) {
+                hooks.setTarget(MethodHandles.constant(Object.class, "on"));
+            }
+        } finally {
+            DetsimMode.exitReal();
+        }
+    }
+
     /** Returns the observer of the calling code, or null. */
+    @ForceInline
     static @Nullable DetsimObserver current() {
-        DetsimWorld world = worlds == 0 ? null : DetsimWorld.current();
+        MutableCallSite site = hooks;
+        return site == null || site.getTarget() == off ? null : ofWorld();
+    }
+
+    private static @Nullable DetsimObserver ofWorld() {
+        DetsimWorld world = DetsimWorld.current();
         return world == null ? null : world.observer;
     }
 

@@ -12,6 +12,7 @@ public final class DetsimObserverHooks {
     }
 
     /** Called before a call in the tests. The receiver is null for a static method or a constructor. */
+    @ForceInline
     public static void calls(@Nullable Object receiver, String site) {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null) {
@@ -20,6 +21,7 @@ public final class DetsimObserverHooks {
     }
 
     /** Called with the result of such a call. */
+    @ForceInline
     public static void gets(@Nullable Object result, String site) {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null && result != null) {
@@ -28,6 +30,7 @@ public final class DetsimObserverHooks {
     }
 
     /** Called with an argument of a method of the tests that may be an exception. */
+    @ForceInline
     public static void isTold(@Nullable Object argument) {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null && argument instanceof Throwable thrown) {
@@ -36,6 +39,7 @@ public final class DetsimObserverHooks {
     }
 
     /** Called at the end of a method of the tests that could be a callback. */
+    @ForceInline
     public static void testReturns(String method) {
         DetsimObserver observer = DetsimObserver.current();
         if (observer != null) {
@@ -46,7 +50,7 @@ public final class DetsimObserverHooks {
     /** Called at the end of a method of the main code that could be a task. */
     @ForceInline
     public static void mainReturns(String method) {
-        DetsimObserver observer = DetsimObserver.worlds == 0 ? null : DetsimObserver.current();
+        DetsimObserver observer = DetsimObserver.current();
         if (observer != null && observer.followsMainCode) {
             observer.returns(method);
         }

@@ -1,6 +1,7 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -9,14 +10,22 @@ import jdk.internal.vm.annotation.ForceInline;
  * scheduling point. Each hook takes a number that identifies its loop.
  */
 public final class DetsimPollingLoops {
-    /** The number of running threads, in all worlds, whose work {@link DetsimIterationCost} is counting. The array allows atomic updates. */
-    static final int[] SAMPLING = {0};
+    /**
+     * The number of running threads whose work {@link DetsimIterationCost} is counting, and of worlds that
+     * {@linkplain DetsimWorld#watchOtherThreads watch their threads}. The array allows atomic updates.
+     */
+    private static final int[] LISTENERS = {0};
 
     /** The prices of a call or a loop body, and of an exception with its stack trace, in nanoseconds. */
     private static final int BLOCK_NANOS = 1;
     private static final int EXCEPTION_NANOS = 2_000;
 
     private DetsimPollingLoops() {
+    }
+
+    /** Turns the hooks at entries, loop bodies and handlers on for one more listener, or for one less. */
+    static void listen(boolean isOn) {
+        Unsafe.getUnsafe().getAndAddInt(LISTENERS, Unsafe.ARRAY_INT_BASE_OFFSET, isOn ? 1 : -1);
     }
 
     /** Called at the start of each iteration but the first. */
@@ -54,14 +63,14 @@ public final class DetsimPollingLoops {
     /** Called at the start of a method that the race detector would check. */
     @ForceInline
     public static void enters() {
-        works();
-        if (DetsimWorld.watchingWorlds != 0) {
+        if (LISTENERS[0] != 0) {
             noteEntry();
         }
     }
 
     @DontInline
     private static void noteEntry() {
+        addWork(BLOCK_NANOS);
         DetsimContinuation thread = observed();
         if (thread != null && thread.number != 0 && thread.world.isWatching) {
             thread.world.hasCheckedCodeInOtherThread = true;
@@ -72,7 +81,7 @@ public final class DetsimPollingLoops {
     /** Called at the start of another method, or of the body of any loop. */
     @ForceInline
     public static void works() {
-        if (SAMPLING[0] != 0) {
+        if (LISTENERS[0] != 0) {
             addWork(BLOCK_NANOS);
         }
     }
@@ -80,7 +89,7 @@ public final class DetsimPollingLoops {
     /** Called at the start of a {@code catch} block. Constructors cannot count, because the JDK creates some exceptions only in the first run. */
     @ForceInline
     public static void catches() {
-        if (SAMPLING[0] != 0) {
+        if (LISTENERS[0] != 0) {
             addWork(EXCEPTION_NANOS);
         }
     }

@@ -34,7 +34,7 @@ final class NetworkTrace implements Tap {
             segments = context.counter("segments");
         }
         segments.accept(1);
-        if (from >= 0) {
+        if (from >= 0 && context.isRecording()) {
             context.packet(from, number(way.to()), travel < 0 ? -1 : now + travel,
                     () -> new Payload.Packet(length, address(way.source()), address(way.target()), travel < 0,
                             content));
@@ -75,7 +75,9 @@ final class NetworkTrace implements Tap {
 
     @Override
     public void received(int station, int peer, long length) {
-        context.emit(Kind.NETWORK, station, () -> new Payload.Arrival(length, name(peer)));
+        if (context.isRecording()) {
+            context.emit(Kind.NETWORK, station, () -> new Payload.Arrival(length, name(peer)));
+        }
     }
 
     @Override
@@ -107,7 +109,9 @@ final class NetworkTrace implements Tap {
 
     @Override
     public void transferEnds() {
-        context.transfers(null);
+        if (context.isRecording()) {
+            context.transfers(null);
+        }
     }
 
     @Override

@@ -131,7 +131,17 @@ final class PlanReader {
     }
 
     static String spaced(String line) {
-        return SPACES.matcher(line).replaceAll(" ").strip();
+        return (hasOnlySingleSpaces(line) ? line : SPACES.matcher(line).replaceAll(" ")).strip();
+    }
+
+    /** Saves the pattern for printable ASCII, because each operation of a workload has a name. */
+    private static boolean hasOnlySingleSpaces(String line) {
+        for (int i = 0; i < line.length(); i++) {
+            if (line.charAt(i) < ' ' || line.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return !line.contains("  ");
     }
 
     /** Returns a name as one word of a plan. Kotlin and Groovy allow spaces in the names of classes and methods. */

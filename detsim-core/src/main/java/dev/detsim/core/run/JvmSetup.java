@@ -67,6 +67,7 @@ final class JvmSetup {
         replaceDefault("C1MaxInlineSize", 35, 38);
         DetsimStack.install(StackProbe::define);
         DetsimAccessPoints.warmUp();
+        DetsimObserver.install();
         WorldSurroundings.install();
     }
 

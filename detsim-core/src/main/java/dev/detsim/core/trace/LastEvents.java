@@ -27,17 +27,9 @@ public final class LastEvents {
     /** One for each node. */
     private static final class Rings {
         private final Map<String, Ring> all = new LinkedHashMap<>();
-        /** A direct-mapped cache, because nodes take turns and a lookup in the map costs as much as the event. */
-        private final @Nullable Ring[] recent = new Ring[16];
 
         Ring of(String name) {
-            int slot = name.hashCode() & (recent.length - 1);
-            Ring ring = recent[slot];
-            if (ring == null || !ring.node.equals(name)) {
-                ring = all.computeIfAbsent(name, Ring::new);
-                recent[slot] = ring;
-            }
-            return ring;
+            return all.computeIfAbsent(name, Ring::new);
         }
 
         Stream<Numbered> events() {
@@ -52,7 +44,7 @@ public final class LastEvents {
         }
     }
 
-    /** The last of many events, written over again and again: there are tens of thousands a second. */
+    /** The latest events of one node. */
     private static final class Ring {
         private static final int SIZE = 16;
         private final String node;

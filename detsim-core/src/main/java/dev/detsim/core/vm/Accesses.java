@@ -2,6 +2,7 @@ package dev.detsim.core.vm;
 
 import dev.detsim.core.schedule.AccessRate;
 import dev.detsim.core.schedule.CpuTime;
+import dev.detsim.core.schedule.DelayBudget;
 import dev.detsim.core.schedule.Schedule;
 import dev.detsim.core.trace.Point;
 
@@ -79,8 +80,20 @@ public final class Accesses {
         cpu.lasted(t.state, iterations, t.iterationCost.take());
     }
 
-    /** Gives a thread its usual points back if it has waited, or is no longer alone in its process. */
+    /**
+     * Returns whether a thread computes, and no other could run even during the longest delay. The seed skips every delay of such a thread,
+     * so its visits to sites need not be counted. They would only make a delay less likely when the same code later runs concurrently.
+     */
+    private boolean isAlone(SimThread t) {
+        return t.state.isBusy() && !t.state.isPolling() && !stepper.turns.isAnyReady()
+                && !stepper.turns.isAnyAtMonitor() && !stepper.clock.isTimerDueWithin(DelayBudget.CAPACITY);
+    }
+
+    /** Gives a thread its usual points and delays back if it has waited, or is no longer alone. */
     void review(SimThread t) {
+        if (t.isAlone && t.isObserved() && !isAlone(t)) {
+            t.setAlone(false);
+        }
         if (t.hotSites != null && !t.state.isInLongComputation()) {
             t.hotSites = null;
         }
@@ -124,6 +137,9 @@ public final class Accesses {
             t.accessNanos = nanos;
             charge(t);
             grant(t);
+            if (t.visits != null && !t.visits.isDue()) {
+                t.setAlone(isAlone(t));
+            }
             if (isSeen) {
                 stepper.point(t, Point.ACCESS);
             }

@@ -3,10 +3,9 @@ package dev.detsim.core.vm;
 import dev.detsim.core.driver.Reason;
 import dev.detsim.core.driver.WaitQueue;
 import dev.detsim.core.time.Clock;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Threads that wait for a device. They park as any virtual thread does, so that kill and reports need to know nothing of it. */
 public final class ThreadQueue implements WaitQueue {
@@ -14,7 +13,8 @@ public final class ThreadQueue implements WaitQueue {
     private final Clock clock;
     private final Supplier<Reason> reason;
     private final int pins;
-    private final List<SimThread> waiting = new ArrayList<>(2);
+    private @Nullable SimThread first;
+    private @Nullable SimThread last;
 
     /** Nobody waits. Virtual threads that do are pinned to their carriers if {@code pins}. */
     public ThreadQueue(Threads threads, Clock clock, Supplier<Reason> reason, boolean pins) {
@@ -33,7 +33,7 @@ public final class ThreadQueue implements WaitQueue {
     public boolean await(long nanos, boolean interruptible) {
         SimThread t = threads.running();
         long deadline = nanos == Long.MAX_VALUE ? Long.MAX_VALUE : clock.now() + nanos;
-        waiting.add(t);
+        add(t);
         t.awaitsDevice = true;
         t.pins += pins;
         try {
@@ -48,13 +48,15 @@ public final class ThreadQueue implements WaitQueue {
         } finally {
             t.pins -= pins;
             t.awaitsDevice = false;
-            waiting.remove(t);
+            if (t.queue == this) {
+                remove(t);
+            }
         }
         return clock.now() < deadline;
     }
 
     private boolean mustPark(SimThread t, long deadline, boolean interruptible) {
-        if (waiting.contains(t) && clock.now() < deadline && !(interruptible && t.vehicle().isInterrupted())) {
+        if (t.queue == this && clock.now() < deadline && !(interruptible && t.vehicle().isInterrupted())) {
             if (!interruptible) {
                 t.maskedInterrupt |= Thread.interrupted();
             }
@@ -69,8 +71,34 @@ public final class ThreadQueue implements WaitQueue {
 
     @Override
     public void signalAll() {
-        while (!waiting.isEmpty()) {
-            DetsimVirtualThreads.get().unpark(waiting.removeFirst());
+        for (SimThread t = first; t != null; t = first) {
+            remove(t);
+            DetsimVirtualThreads.get().unpark(t);
         }
+    }
+
+    private void add(SimThread t) {
+        t.queue = this;
+        if (last == null) {
+            first = t;
+        } else {
+            last.nextInQueue = t;
+        }
+        last = t;
+    }
+
+    private void remove(SimThread t) {
+        SimThread previous = null;
+        for (SimThread other = first; other != t; other = other.nextInQueue) {
+            previous = other;
+        }
+        if (previous == null) {
+            first = t.nextInQueue;
+        } else {
+            previous.nextInQueue = t.nextInQueue;
+        }
+        last = last == t ? previous : last;
+        t.nextInQueue = null;
+        t.queue = null;
     }
 }

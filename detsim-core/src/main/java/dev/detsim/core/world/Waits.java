@@ -11,6 +11,7 @@ import java.lang.StackWalker.StackFrame;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What a world decides about the waits of its threads. */
 final class Waits extends DetsimWaits {
@@ -22,6 +23,26 @@ final class Waits extends DetsimWaits {
                     + Waits.class.getName());
     private static final Pattern OURS =
             Pattern.compile("dev\\.detsim\\.(core|fs|net|natives|runner|junit|workload)\\..*");
+    private static final ClassValue<Role> ROLES = new ClassValue<>() {
+        @Override
+        protected Role computeValue(Class<?> type) {
+            return BELOW.matcher(type.getName()).matches() ? Role.BELOW : isOfProgram(type) ? Role.PROGRAM : Role.OTHER;
+        }
+    };
+
+    /** What a frame on the stack of a waiting thread belongs to. */
+    private enum Role {
+        BELOW, PROGRAM, OTHER
+    }
+
+    /** Selects the frame that has called the wait. */
+    private record Caller() implements DetsimFrames.Unfiltered<Optional<StackFrame>> {
+        @Override
+        public Optional<StackFrame> apply(Stream<StackFrame> frames) {
+            return frames.filter(frame -> ROLES.get(frame.getDeclaringClass()) != Role.BELOW).findFirst();
+        }
+    }
+
     private final Threads threads;
     private final Turns turns;
     private final EventLog events;
@@ -60,16 +81,15 @@ final class Waits extends DetsimWaits {
     private static Optional<StackFrame> waiting() {
         DetsimMode.enterReal();
         try {
-            return STACK.walk(frames -> frames.dropWhile(frame -> BELOW.matcher(frame.getClassName()).matches())
-                    .findFirst()).filter(Waits::isOfProgram);
+            return STACK.walk(new Caller()).filter(frame -> ROLES.get(frame.getDeclaringClass()) == Role.PROGRAM);
         } finally {
             DetsimMode.exitReal();
         }
     }
 
-    private static boolean isOfProgram(StackFrame frame) {
-        ClassLoader loader = frame.getDeclaringClass().getClassLoader();
+    private static boolean isOfProgram(Class<?> type) {
+        ClassLoader loader = type.getClassLoader();
         return loader != null && loader != ClassLoader.getPlatformClassLoader()
-                && !OURS.matcher(frame.getClassName()).matches();
+                && !OURS.matcher(type.getName()).matches();
     }
 }

@@ -344,13 +344,17 @@ final class WorldContext implements DriverContext {
 
     @Override
     public void emit(Kind kind, Supplier<Payload> payload) {
-        SimThread t = threads.running();
-        events.add(kind, t == null ? "" : processes.current().host().name(), t, payload);
+        if (events.keeps(kind)) {
+            SimThread t = threads.running();
+            events.add(kind, t == null ? "" : processes.current().host().name(), t, payload);
+        }
     }
 
     @Override
     public void emit(Kind kind, int host, Supplier<Payload> payload) {
-        events.add(kind, nodes.hosts().get(host).name(), threads.running(), payload);
+        if (events.keeps(kind)) {
+            events.add(kind, nodes.hosts().get(host).name(), threads.running(), payload);
+        }
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.detsim.fs.model;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> what is open
  */
 public final class Descriptors<T> {
-    private final TreeMap<Integer, T> open = new TreeMap<>();
+    private final Map<Integer, T> open = new LinkedHashMap<>();
     private final int first;
     private final int size;
     private int next;
@@ -47,7 +49,7 @@ public final class Descriptors<T> {
 
     /** Frees all numbers of such things, which are returned in the order of their numbers. */
     public List<T> removeIf(Predicate<T> which) {
-        List<T> removed = new ArrayList<>(open.values());
+        List<T> removed = new ArrayList<>(new TreeMap<>(open).values());
         removed.removeIf(which.negate());
         open.values().removeIf(which);
         return removed;

@@ -136,6 +136,9 @@ public final class HostNames implements Names {
 
     /** The address that a text is, or null if it is none. */
     static @Nullable InetAddress parsed(String text) {
+        if (!text.contains(":") && (text.isEmpty() || !Character.isDigit(text.charAt(0)))) {
+            return null; // Most names are refused without the cost of an exception.
+        }
         try {
             return InetAddress.ofLiteral(text);
         } catch (IllegalArgumentException _) {

@@ -58,6 +58,11 @@ public final class EventLog {
         return recorder != null && !closed;
     }
 
+    /** Returns whether it takes events of a kind. Those of devices are so frequent that only a recorded run, such as a replay, keeps them. */
+    public boolean keeps(Kind kind) {
+        return !closed && (recorder != null || (kind != Kind.NETWORK && kind != Kind.DISK));
+    }
+
     /** Returns whether the run keeps a history for a causal chain, and has not ended. */
     public boolean isTraced() {
         return history != null && !closed;
@@ -102,7 +107,7 @@ public final class EventLog {
 
     /** Adds an event that extends to another node or to a later time. */
     public void add(Kind kind, String node, @Nullable SimThread thread, Supplier<Payload> payload, Reach reach) {
-        if (closed) {
+        if (!keeps(kind)) {
             return;
         }
         if (kind == Kind.FAULT) {

@@ -1,13 +1,12 @@
 package dev.detsim.core.world.injection;
 
+import dev.detsim.core.time.TimedWait;
 import dev.detsim.core.time.TimerEntry;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.vm.SimThread;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Learns the program's timeouts from its timed waits, from the first call of {@code Sim.faults} on.
@@ -26,26 +25,13 @@ public final class ProgramTimeouts {
     private static final int FEWEST_WAITS = 2;
 
     /** The waits that have ended early, by their length in steps. */
-    private final Map<Long, Waits> lengths = new TreeMap<>();
-    private final Map<Integer, LatestWait> byThread = new HashMap<>(); // never iterated
+    private final Map<Long, Waits> lengths = new LinkedHashMap<>();
     private boolean isLearning;
 
     /** The number of waits that are as long as a multiple of the step, and of those between it and the next. */
     private static final class Waits {
         int exact;
         int longer;
-    }
-
-    /** The latest timed wait of a thread. Times are in virtual nanoseconds. */
-    private static final class LatestWait {
-        boolean isIgnored;
-        long length;
-        long deadline = -STEP;
-        /** Null unless the wait has begun, and has yet to be counted. */
-        @Nullable
-        TimerEntry timer;
-        /** Whether the length and the deadline are those of a wait that has yet to begin. */
-        boolean isAnnounced;
     }
 
     /** Starts to learn. */
@@ -61,7 +47,7 @@ public final class ProgramTimeouts {
     /** Notes the timeout of a wait in the kernel that a thread is about to begin. Its timer is late, so the timer does not show the timeout. */
     public void announce(SimThread thread, long timeout, long deadline) {
         if (learnsFrom(thread)) {
-            LatestWait wait = latestOf(thread);
+            TimedWait wait = latestOf(thread);
             count(wait);
             wait.length = timeout;
             wait.deadline = deadline;
@@ -72,7 +58,7 @@ public final class ProgramTimeouts {
     /** Notes that a thread begins a wait of so many nanoseconds. The timer is canceled if the wait ends early. */
     public void waitBegins(SimThread thread, long nanos, TimerEntry timer) {
         if (learnsFrom(thread)) {
-            LatestWait wait = latestOf(thread);
+            TimedWait wait = latestOf(thread);
             count(wait);
             // A thread that was woken too early waits for the rest of its time.
             boolean hasSameDeadline = Math.abs(timer.at() - wait.deadline) <= SLACK;
@@ -85,7 +71,7 @@ public final class ProgramTimeouts {
 
     /** Counts the last wait of a thread, unless a kill has ended it. */
     public void threadEnded(SimThread thread) {
-        LatestWait wait = byThread.remove(thread.number);
+        TimedWait wait = thread.timedWait;
         if (wait != null && !thread.dead) {
             count(wait);
         }
@@ -96,11 +82,14 @@ public final class ProgramTimeouts {
         return isLearning && thread.number != 0 && thread.isObserved() && !thread.dead;
     }
 
-    private LatestWait latestOf(SimThread thread) {
-        return byThread.computeIfAbsent(thread.number, _ -> new LatestWait());
+    private static TimedWait latestOf(SimThread thread) {
+        if (thread.timedWait == null) {
+            thread.timedWait = new TimedWait(-STEP);
+        }
+        return thread.timedWait;
     }
 
-    private void count(LatestWait wait) {
+    private void count(TimedWait wait) {
         if (wait.timer != null && wait.timer.isCancelled() && wait.length >= STEP - SLACK && wait.length <= LONGEST) {
             long steps = (wait.length + SLACK) / STEP;
             Waits waits = lengths.computeIfAbsent(steps, _ -> new Waits());
@@ -117,7 +106,7 @@ public final class ProgramTimeouts {
     public List<Long> known() {
         return lengths.entrySet().stream()
                 .filter(length -> length.getValue().exact >= Math.max(FEWEST_WAITS, length.getValue().longer + 1))
-                .map(length -> length.getKey() * STEP).toList();
+                .map(length -> length.getKey() * STEP).sorted().toList();
     }
 
     /** Adds a counter for each timeout. */

@@ -94,7 +94,7 @@ final class Acks extends EventQueue.Event {
     }
 
     private boolean isHeld(long now) {
-        if (records.packet() == null) {
+        if (records.packet() == null && !flow.network.rules().isEmpty()) {
             records.packet(flow.back.packet(now, 0));
         }
         held = held || flow.back.holds(records.packet(), records.peek(ARRIVAL), release);

@@ -21,7 +21,9 @@ final class Ring {
         int start = slot(tail);
         int first = Math.min(length, bytes.length - start);
         System.arraycopy(from, offset, bytes, start, first);
-        System.arraycopy(from, offset + first, bytes, 0, length - first);
+        if (first < length) {
+            System.arraycopy(from, offset + first, bytes, 0, length - first);
+        }
         tail += length;
     }
 
@@ -30,7 +32,9 @@ final class Ring {
         int start = slot(head);
         int first = Math.min(length, bytes.length - start);
         System.arraycopy(bytes, start, to, offset, first);
-        System.arraycopy(bytes, 0, to, offset + first, length - first);
+        if (first < length) {
+            System.arraycopy(bytes, 0, to, offset + first, length - first);
+        }
         head += length;
         if (head == tail && bytes.length > KEPT) {
             bytes = new byte[SMALL];

@@ -3,6 +3,7 @@ package dev.detsim.net.model.tcp;
 import dev.detsim.core.time.EventQueue;
 import dev.detsim.net.model.Link;
 import dev.detsim.net.model.rule.Journey;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +17,7 @@ final class Wire extends EventQueue.Event {
     private static final int BEGIN = 3;
     private final Flow flow;
     private final Fifo segments = new Fifo();
+    private final LongConsumer release = this::released;
     private long last;
     private long reached;
     private long launched;
@@ -51,7 +53,7 @@ final class Wire extends EventQueue.Event {
 
     /** Returns the first segment as the rules see it, even if it has set out before there were any. */
     private @Nullable Journey first(long now) {
-        if (segments.packet() == null) {
+        if (segments.packet() == null && !flow.network.rules().isEmpty()) {
             segments.packet(flow.there.packet(now, length(segments.peek(BEGIN), segments.peek(END))));
         }
         return segments.packet();
@@ -84,11 +86,12 @@ final class Wire extends EventQueue.Event {
 
     @Override
     protected void happen(long now) {
-        held = flow.there.holds(first(now), now, this::released);
+        Journey packet = first(now);
+        held = flow.there.holds(packet, now, release);
         if (held) {
             return;
         }
-        if (flow.there.cut(first(now)) || flow.to.isFull()) {
+        if (flow.there.cut(packet) || flow.to.isFull()) {
             cutOff(now);
         } else {
             arrive(now);
