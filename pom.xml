@@ -28,15 +28,11 @@
     <module>detsim-check</module>
     <module>detsim-runner</module>
     <module>detsim-junit</module>
-    <module>integrations/detsim-bom</module>
-    <module>integrations/detsim-servers-common</module>
-    <module>integrations/detsim-testcontainers</module>
     <module>integrations/junit-fallback/1</module>
     <module>integrations/junit-fallback/2</module>
     <module>integrations/junit-fallback/3</module>
     <module>integrations/junit-fallback/4</module>
     <module>integrations/junit-fallback/5</module>
-    <module>raft-sample</module>
     <module>verification/test-kit</module>
     <module>verification/runner-kit</module>
   </modules>
@@ -408,6 +404,10 @@
       <id>all</id>
       <activation><activeByDefault>true</activeByDefault></activation>
       <modules>
+        <module>integrations/detsim-bom</module>
+        <module>integrations/detsim-servers-common</module>
+        <module>integrations/detsim-testcontainers</module>
+        <module>raft-sample</module>
         <module>integrations/detsim-maven-plugin</module>
         <module>integrations/with-c-compiler</module>
         <module>integrations/detsim-kafka</module>
@@ -484,6 +484,11 @@
       <!-- As a part of another build, such as a submodule of Git: only what tests need. They are not detsim's own, nor is its format checked. -->
       <id>part</id>
       <activation><file><missing>${maven.multiModuleProjectDirectory}/detsim-hooks/pom.xml</missing></file></activation>
+      <modules>
+        <module>integrations/detsim-bom</module>
+        <module>integrations/detsim-servers-common</module>
+        <module>integrations/detsim-testcontainers</module>
+      </modules>
       <properties>
         <!-- The compiler does not start if it is to create its archive in a directory that does not exist. -->
         <javac.archive>${project.build.directory}/javac.jsa</javac.archive>
@@ -495,6 +500,9 @@
       <!-- mvn -Pinstall: puts what users need into the local repository, with sources and Javadoc; no test is compiled or run. -->
       <id>install</id>
       <modules>
+        <module>integrations/detsim-bom</module>
+        <module>integrations/detsim-servers-common</module>
+        <module>integrations/detsim-testcontainers</module>
         <module>integrations/detsim-maven-plugin</module>
         <module>integrations/detsim-gradle-plugin</module>
         <module>integrations/detsim-gradle-plugin/marker</module>
@@ -570,10 +578,26 @@
     <profile>
       <!-- mvn -Praft -Ddetsim.seeds=1000: the Raft sample under many seeds; no other test is compiled or run. -->
       <id>raft</id>
+      <modules>
+        <module>raft-sample</module>
+      </modules>
       <properties>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <test.quiet>false</test.quiet>
         <!-- Undone in raft-sample. -->
+        <maven.test.skip>true</maven.test.skip>
+      </properties>
+      <build>
+        <defaultGoal>test</defaultGoal>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Pexample -Dtest=NAME: runs a test of the example without installing detsim. The example does not inherit these properties. -->
+      <id>example</id>
+      <modules>
+        <module>example</module>
+      </modules>
+      <properties>
         <maven.test.skip>true</maven.test.skip>
       </properties>
       <build>

@@ -10,6 +10,10 @@
   <name>all-modules</name>
   <description>Every module that the root does not always build, for the profiles lint, slow, proof and quick</description>
   <modules>
+    <module>../integrations/detsim-bom</module>
+    <module>../integrations/detsim-servers-common</module>
+    <module>../integrations/detsim-testcontainers</module>
+    <module>../raft-sample</module>
     <module>../integrations/detsim-maven-plugin</module>
     <module>../integrations/with-c-compiler</module>
     <module>../integrations/detsim-kafka</module>

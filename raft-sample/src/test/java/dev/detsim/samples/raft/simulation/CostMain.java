@@ -1,56 +1,46 @@
 package dev.detsim.samples.raft.simulation;
 
 import com.sun.management.ThreadMXBean;
-import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import java.lang.management.ManagementFactory;
-import java.net.ServerSocket;
-import java.net.Socket;
 import java.util.stream.LongStream;
 
-/** Prints the mean steps and allocated kilobytes of a seed, for the Raft sample and for a TCP echo. */
+/** Prints a line for each program of {@link CostTest}: its name, the steps of its seeds, and the calls and bytes of a step. */
 final class CostMain {
-    private static final int SEEDS = 6;
-    private static final int TRIPS = 10_000;
+    static final String PREFIX = "cost:";
+    private static final int SEEDS = 8;
 
     private CostMain() {
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws ReflectiveOperationException {
         measure("raft", sim -> new RaftSimulationTest().keepsPromises(sim));
-        measure("echo", CostMain::echo);
+        measure("idle", SmallPrograms::idle);
+        measure("echo", SmallPrograms::echo);
+        measure("timers", _ -> SmallPrograms.timers());
+        measure("pool", _ -> SmallPrograms.pool());
+        measure("journal", SmallPrograms::journal);
+        measure("computation", _ -> SmallPrograms.computation());
+        measure("echo-with-invariant", sim -> {
+            sim.always("the invariant holds", () -> true);
+            SmallPrograms.echo(sim);
+        });
     }
 
     /** Only the second round counts, because the first one loads classes. */
-    private static void measure(String name, SimBody body) {
+    private static void measure(String name, SimBody body) throws ReflectiveOperationException {
         var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         steps(body);
-        long before = threads.getTotalThreadAllocatedBytes();
+        long calls = CallCounters.read();
+        long bytes = threads.getTotalThreadAllocatedBytes();
         long steps = steps(body);
-        System.out.println(name + " steps " + steps / SEEDS);
-        System.out.println(name + " kilobytes " + (threads.getTotalThreadAllocatedBytes() - before) / 1_000 / SEEDS);
+        bytes = threads.getTotalThreadAllocatedBytes() - bytes;
+        calls = CallCounters.read() - calls;
+        System.out.println(PREFIX + name + " " + steps + " " + calls / steps + " " + bytes / steps);
     }
 
     private static long steps(SimBody body) {
         return LongStream.range(0, SEEDS).map(seed -> Simulator.seed(seed).run(body).steps()).sum();
-    }
-
-    @SuppressWarnings("AddressSelection") // a node has one address
-    private static void echo(Sim sim) throws Exception {
-        sim.node("server").main(() -> {
-            try (var listener = new ServerSocket(7000); var socket = listener.accept()) {
-                socket.getInputStream().transferTo(socket.getOutputStream());
-            }
-        }).start();
-        Thread.sleep(1_000);
-        try (var socket = new Socket("server", 7000)) {
-            socket.setTcpNoDelay(true);
-            byte[] message = new byte[16];
-            for (int trip = 0; trip < TRIPS; trip++) {
-                socket.getOutputStream().write(message);
-                socket.getInputStream().readNBytes(message, 0, message.length);
-            }
-        }
     }
 }

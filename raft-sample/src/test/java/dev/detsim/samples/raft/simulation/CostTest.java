@@ -2,29 +2,68 @@ package dev.detsim.samples.raft.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.tests.jvm.AnotherJvm;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.stream.Collectors;
-import org.assertj.core.data.Percentage;
+import java.util.Objects;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Guards against a creeping cost with counts that do not depend on the machine. The JVM runs without escape analysis, so allocation does not depend on
- * when code is compiled. If a change is worth its cost, as {@code build/compare} measures it, or lowers the cost, update the figures.
+ * Guards against a creeping cost with counts that do not depend on the machine. The JVM runs without escape analysis, so allocation does not
+ * depend on when code is compiled. If a change lowers a count, or is worth its cost as {@code build/compare} measures it, update the figures.
  */
 @Tag("slow")
 class CostTest {
-    private static final Map<String, Long> EXPECTED =
-            Map.of("raft steps", 39_542L, "raft kilobytes", 97_283L, "echo steps", 21_786L, "echo kilobytes", 5_671L);
+    private static final double TOLERANCE = 0.03;
+    private static final Map<String, Cost> MEASURED = new HashMap<>();
+
+    /** The steps of all seeds, and for each step the calls of detsim's methods and the bytes that detsim and the program allocate. */
+    private record Cost(long steps, long calls, long bytes) {
+        boolean isCloseTo(Cost other) {
+            return isClose(steps, other.steps) && isClose(calls, other.calls) && isClose(bytes, other.bytes);
+        }
+
+        private static boolean isClose(long actual, long expected) {
+            return Math.abs(actual - expected) <= TOLERANCE * expected;
+        }
+    }
+
+    @BeforeAll
+    static void measure(@TempDir Path directory) throws IOException, InterruptedException {
+        CallCounters.jvm(CostMain.class, directory).run().succeeded().stream()
+                .filter(line -> line.startsWith(CostMain.PREFIX))
+                .map(line -> line.substring(CostMain.PREFIX.length()).split(" ", -1))
+                .forEach(words -> MEASURED.put(words[0],
+                        new Cost(Long.parseLong(words[1]), Long.parseLong(words[2]), Long.parseLong(words[3]))));
+    }
+
+    private static Cost of(String program) {
+        return Objects.requireNonNull(MEASURED.get(program), program);
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            raft,        1, 1, 1
+            idle,        1, 1, 1
+            echo,        1, 1, 1
+            timers,      1, 1, 1
+            pool,        1, 1, 1
+            journal,     1, 1, 1
+            computation, 1, 1, 1
+            """)
+    void staysWithinThreePercent(String program, long steps, long calls, long bytes) {
+        var expected = new Cost(steps, calls, bytes);
+        assertThat(of(program)).as(program).matches(expected::isCloseTo, "within 3% of " + expected);
+    }
 
     @Test
-    void stepsAndAllocationStayWithinFivePercent() throws Exception {
-        Map<String, Long> counts = AnotherJvm.of(CostMain.class).withAgent().run().succeeded().stream()
-                .filter(line -> line.matches("(raft|echo) \\w+ \\d+")).collect(Collectors.toMap(
-                        line -> line.replaceFirst(" \\d+", ""), line -> Long.valueOf(line.replaceAll("\\D", ""))));
-
-        EXPECTED.forEach((name, expected) -> assertThat(counts.get(name)).as(name + " in " + counts)
-                .isCloseTo(expected, Percentage.withPercentage(5)));
+    void anEmptyCheckAfterEachStepIsNoticed() {
+        assertThat(of("echo-with-invariant").calls).isGreaterThan(Math.round(of("echo").calls * (1 + TOLERANCE)));
     }
 }
