@@ -22,9 +22,9 @@ final class CostMain {
         measure("pool", _ -> SmallPrograms.pool());
         measure("journal", SmallPrograms::journal);
         measure("computation", _ -> SmallPrograms.computation());
-        measure("echo-with-invariant", sim -> {
+        measure("timers-with-invariant", sim -> {
             sim.always("the invariant holds", () -> true);
-            SmallPrograms.echo(sim);
+            SmallPrograms.timers();
         });
     }
 

@@ -64,6 +64,6 @@ class CostTest {
 
     @Test
     void anEmptyCheckAfterEachStepIsNoticed() {
-        assertThat(of("echo-with-invariant").calls).isGreaterThan(Math.round(of("echo").calls * (1 + TOLERANCE)));
+        assertThat(of("timers-with-invariant").calls).isGreaterThan(Math.round(of("timers").calls * (1 + TOLERANCE)));
     }
 }

@@ -102,6 +102,27 @@ class LongComputationTest {
         });
     }
 
+    /** Only a delay lets the reader see the race. If the earlier visits to its site counted, that delay would be 2,000 times less likely. */
+    @Test
+    void codeThatHasRunAloneIsDelayedLikeNewCode() {
+        SimBody body = _ -> {
+            var setUp = new AtomicInteger();
+            for (int i = 0; i < 20_000; i++) {
+                setUp.incrementAndGet();
+            }
+            var pair = new Pair();
+            pair.increment(2_000);
+            var reader = Thread.ofPlatform().start(() -> {
+                LockSupport.parkNanos(1_000_000);
+                pair.check();
+            });
+            pair.increment(2);
+            reader.join();
+        };
+        assertThat(LongStream.range(0, 400).filter(seed -> !Simulator.seed(seed).result(body).passed()).limit(3))
+                .hasSize(3);
+    }
+
     /** A run that writes or reads a plan counts every visit, and other runs skip those to hot sites. */
     @Test
     void itsPlanIsTheSameRun(@TempDir Path directory) throws IOException {
