@@ -26,7 +26,9 @@ public final class Commits {
     private static final List<Workload> ALL = List.of(
             new Workload("Raft", "dev.detsim.samples.raft.simulation.RaftSimulationTest#keepsPromises", 200, 50,
                     NO_LOGGING),
-            new Workload("Echo", WORKLOADS + "Echo#roundTrips", 50, 20, NO_LOGGING),
+            new Workload("Echo", MadSim.method("Echo"), 50, 20, NO_LOGGING),
+            new Workload("Timers", MadSim.method("Timers"), 50, 20, NO_LOGGING),
+            new Workload("Rpc", MadSim.method("Rpc"), 50, 20, NO_LOGGING),
             new Workload("Spring", WORKLOADS + "Spring#oneNode", 30, 8, OWN_LOGGING),
             new Workload("ThreeSprings", WORKLOADS + "Spring#threeNodes", 12, 4, OWN_LOGGING),
             new Workload("ZooKeeper", WORKLOADS + "Ensemble#threeServers", 40, 30, NO_LOGGING),
@@ -66,6 +68,12 @@ public final class Commits {
                     side(arguments[1], arguments[1], libraries, workload));
             System.out.println(compare(workload, sides));
         }
+    }
+
+    /** Returns the JVM that simulates the named workload with a build of detsim. */
+    static Side side(String build, String libraries, String name) throws IOException {
+        return side(build, build, libraries,
+                ALL.stream().filter(workload -> workload.name().equals(name)).findFirst().orElseThrow());
     }
 
     private static Side side(String build, String newBuild, String libraries, Workload workload) throws IOException {

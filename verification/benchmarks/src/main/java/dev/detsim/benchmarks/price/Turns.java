@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Writer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -28,9 +29,14 @@ final class Turns implements AutoCloseable {
 
     /** Starts a JVM for each side; its main class does a turn for each line that it reads. */
     static Turns begin(List<Side> sides, Class<?> main, String... arguments) throws IOException {
+        return begin(sides, sides.stream().map(side -> side.command(main, arguments)).toList());
+    }
+
+    /** Starts one command for each side. A command that is no JVM must read and print the lines that {@link #answer} does. */
+    static Turns begin(List<Side> sides, List<List<String>> commands) throws IOException {
         Turns turns = new Turns(sides);
-        for (Side side : sides) {
-            turns.jvms.add(new ProcessBuilder(side.command(main, arguments)).redirectErrorStream(true).start());
+        for (List<String> command : commands) {
+            turns.jvms.add(new ProcessBuilder(command).redirectErrorStream(true).start());
         }
         return turns;
     }
@@ -42,9 +48,14 @@ final class Turns implements AutoCloseable {
 
     /** Runs one turn of all sides at the same time, and returns what each has measured. */
     List<Measured> together(long order) throws IOException {
+        return together(Collections.nCopies(jvms.size(), order));
+    }
+
+    /** Runs one turn of all sides at the same time, each with its own order. */
+    List<Measured> together(List<Long> orders) throws IOException {
         long begin = System.nanoTime();
-        for (Process jvm : jvms) {
-            tell(jvm, order);
+        for (int side = 0; side < jvms.size(); side++) {
+            tell(jvms.get(side), orders.get(side));
         }
         List<Measured> results = new ArrayList<>();
         for (Process jvm : jvms) {

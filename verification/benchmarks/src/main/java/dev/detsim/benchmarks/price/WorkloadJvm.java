@@ -4,6 +4,7 @@ import dev.detsim.Sim;
 import dev.detsim.Simulator;
 import java.lang.reflect.Method;
 import java.time.Duration;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a workload under consecutive seeds, and prints the mean CPU time and steps of each batch. It uses only API that old commits have too. */
 final class WorkloadJvm {
@@ -12,6 +13,8 @@ final class WorkloadJvm {
     private final boolean allowsFailures;
     private long nextSeed;
     private long failed;
+    /** The value that the workload returned in its last seed. */
+    private @Nullable Object result;
 
     private WorkloadJvm(String name, boolean isSimulated, boolean allowsFailures) throws ReflectiveOperationException {
         this.allowsFailures = allowsFailures;
@@ -41,6 +44,7 @@ final class WorkloadJvm {
         Measured.tell("millis", (Measured.cpu() - start) * 1_000 / (double) seeds);
         Measured.tell("steps", steps / seeds);
         Measured.tell("failed", 100.0 * (double) failed / (double) seeds);
+        Measured.tell("result", String.valueOf(result));
     }
 
     private long run() throws ReflectiveOperationException {
@@ -50,7 +54,7 @@ final class WorkloadJvm {
         }
         var simulator = Simulator.seed(nextSeed++).watchdog(Duration.ofMinutes(2));
         if (!allowsFailures) {
-            return simulator.timeLimit(Duration.ofHours(10)).run(sim -> method.invoke(workload, sim)).steps();
+            return simulator.timeLimit(Duration.ofHours(10)).run(sim -> result = method.invoke(workload, sim)).steps();
         }
         var run = simulator.result(sim -> method.invoke(workload, sim));
         failed += run.passed() ? 0 : 1;

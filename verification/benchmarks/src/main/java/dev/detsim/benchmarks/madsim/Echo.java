@@ -1,9 +1,11 @@
-package dev.detsim.workloads;
+package dev.detsim.benchmarks.madsim;
 
 import dev.detsim.Sim;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
 
 /** Makes 100,000 round trips of 16 bytes between two nodes. */
 final class Echo {
@@ -12,21 +14,23 @@ final class Echo {
     private static final int BYTES = 16;
 
     @SuppressWarnings("AddressSelection") // a node has one address
-    void roundTrips(Sim sim) throws Exception {
-        sim.node("server").main(Echo::serve).start();
-        Thread.sleep(1_000);
+    int run(Sim sim) throws Exception {
+        sim.node("server").main(Echo::serve).start().awaitPort(PORT, Duration.ofMinutes(1));
         try (var socket = new Socket("server", PORT)) {
             socket.setTcpNoDelay(true);
             var in = socket.getInputStream();
             var out = socket.getOutputStream();
             byte[] message = new byte[BYTES];
+            byte[] reply = new byte[BYTES];
             for (int trip = 0; trip < TRIPS; trip++) {
+                Arrays.fill(message, (byte) trip);
                 out.write(message);
-                if (in.readNBytes(message, 0, BYTES) != BYTES) {
-                    throw new AssertionError("the server has closed the connection");
+                if (in.readNBytes(reply, 0, BYTES) != BYTES || !Arrays.equals(reply, message)) {
+                    throw new AssertionError("reply [" + trip + "] differs from its message");
                 }
             }
         }
+        return TRIPS;
     }
 
     private static void serve() throws IOException {
