@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /** Compares the operations per CPU second of detsim and MadSim. {@code build/compare} builds both, and calls this class. */
 public final class MadSim {
-    static final List<String> PROGRAMS = List.of("Echo", "Timers", "Rpc");
+    private static final List<String> PROGRAMS = List.of("Echo", "Timers", "Rpc");
     private static final int PAIRS = Integer.getInteger("pairs", 4);
     private static final long WARM_UP_SEEDS = Integer.getInteger("warmUp", 50);
     private static final long SEEDS_PER_PAIR = 20;
