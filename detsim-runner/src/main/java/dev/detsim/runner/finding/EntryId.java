@@ -59,9 +59,8 @@ public record EntryId(String failure, List<Need> needs, Optional<String> logs) {
 
     /** Returns whether an entry with this identifier excuses a failure with another one. */
     public boolean covers(EntryId other) {
-        var required = needs.contains(Need.FRAGILE) ? List.of(Need.FRAGILE) : needs;
         return failure.equals(other.failure)
-                && required.stream().allMatch(need -> other.needs.stream().anyMatch(need::covers))
+                && needs.stream().allMatch(need -> other.needs.stream().anyMatch(need::covers))
                 && (logs.isEmpty() || logs.equals(other.logs)
                         || (other.logs.isEmpty() && other.needs.size() > needs.size()));
     }

@@ -24,8 +24,8 @@ public record Need(String word, Optional<Long> margin) {
     /** It needs a state of a disk that a search has chosen. */
     public static final Need DISK_STATE = of("disk_state");
     /**
-     * Beside kinds of faults: it needs the schedule of its run too. Any change of the run can hide such a failure, so its kinds may be a
-     * matter of chance.
+     * Beside kinds of faults: it needs the schedule of its run too. Any change of the run can hide such a failure, so one bug may need
+     * entries for several kinds.
      */
     public static final Need FRAGILE = of("fragile");
     /** Its run did not repeat, as that of a stale read does not without the race detector. */
