@@ -7,7 +7,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * Finds the parts of an output that are not the program's data: texts that detsim has composed from names, and paths that exist on this
- * machine. A secret can equal a word in them, but masking that word would only break a command or a path.
+ * machine. A secret can equal a word in them, but masking that word would only break a command or a path. A program can also name a file
+ * after a secret, so a path shows only a secret that can be in it by coincidence.
  */
 final class OwnTexts {
     /** Maximum number of composed texts. The oldest one has long been printed when it is dropped. */
@@ -16,6 +17,9 @@ final class OwnTexts {
     private static final int LONGEST_NAME = 255;
     /** Maximum number of characters of a path before a secret. */
     private static final int LONGEST_PATH = 1024;
+
+    /** The properties with directories that the program has not named. */
+    private static final List<String> DIRECTORIES = List.of("user.dir", "user.home", "java.home", "java.io.tmpdir");
 
     private final List<String> composed = new CopyOnWriteArrayList<>();
 
@@ -43,11 +47,17 @@ final class OwnTexts {
         int from = hidden.nextSetBit(0);
         while (from >= 0) {
             int to = hidden.nextClearBit(from);
-            if (isInAbsolutePath(text, from, to) || isInRelativePath(text, from, to)) {
+            if (mayBeCoincidence(text.substring(from, to))
+                    && (isInAbsolutePath(text, from, to) || isInRelativePath(text, from, to))) {
                 hidden.clear(from, to);
             }
             from = hidden.nextSetBit(to);
         }
+    }
+
+    private boolean mayBeCoincidence(String secret) {
+        return ValueShape.isLikeName(secret) || composed.stream().anyMatch(own -> own.contains(secret))
+                || DIRECTORIES.stream().anyMatch(name -> System.getProperty(name, "").contains(secret));
     }
 
     /** A path may contain spaces, so each root in the line may be its beginning. The path need exist only up to the name with the secret. */

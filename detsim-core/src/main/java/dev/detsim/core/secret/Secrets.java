@@ -27,6 +27,9 @@ public final class Secrets {
     private static final Pattern LOGIN_OR_KEY = Pattern.compile(
             "://[^/\\s]*@|(?<![\\w.-])[\\w.-]++:(?!//)[^\\s@]+@(?!sha256:)|-----BEGIN |(?i:\\b(bearer|basic) \\S{8})|\\p{XDigit}{32}");
 
+    /** A qualified name, or several methods joined by plus signs, before any parameters or further words. */
+    private static final Pattern JAVA_NAME = Pattern.compile("[\\p{javaJavaIdentifierPart}.+]++(?![^(\\[ ])");
+
     /** Files with texts for people. Their keys often name a secret, as in {@code login.password=Password}. */
     private static final Pattern MESSAGES =
             Pattern.compile("(?i)(message|strings|bundle|label|i18n|l10n|error|texts)[^/\\\\]*$");
@@ -55,6 +58,14 @@ public final class Secrets {
         known().find(text, false, hidden);
         OWN.reveal(text, hidden);
         return hidden.isEmpty() ? text : replace(text, hidden, 0, text.length());
+    }
+
+    /** Masks a text that begins with the name of a test. The class and the method stay whole, but parameters are the program's data. */
+    public static String maskTestName(String text) {
+        String masked = mask(text);
+        var name = JAVA_NAME.matcher(text);
+        return !name.lookingAt() || masked.startsWith(name.group()) ? masked
+                : name.group() + mask(text.substring(name.end()));
     }
 
     /**

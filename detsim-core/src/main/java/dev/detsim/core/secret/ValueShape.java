@@ -20,6 +20,9 @@ final class ValueShape {
     private static final Pattern LONG_WORD = Pattern.compile("[A-Za-z0-9+/_-]{20,}");
     private static final Pattern CHANGE =
             Pattern.compile("[a-z](?=[A-Z0-9])|[A-Z](?=[0-9A-Z][a-z]|[0-9])|[0-9](?=[A-Za-z])");
+    /** Up to three words in one case or capitalized, and then perhaps a small number. */
+    private static final Pattern NAME = Pattern
+            .compile("(?:(?:\\p{Lu}?\\p{Ll}{2,15}+(?!\\p{Ll})|\\p{Lu}{2,15}+(?!\\p{L}))[ ._-]?){1,3}\\d{0,4}");
     /** Defaults and keywords that are long enough to pass for a password, and that reports contain for other reasons. */
     private static final Set<String> COMMON = Set.of("password", "postgres", "postgresql", "changeme", "changeit",
             "localhost", "database", "rabbitmq", "cassandra", "keycloak", "disabled", "required", "optional",
@@ -39,6 +42,11 @@ final class ValueShape {
     /** Returns whether a value is an absolute path, as in {@code PWD}. A key in Base64 can begin with a slash too, but has no dot or hyphen. */
     static boolean isPath(String value) {
         return PATH.matcher(value).matches() && !(value.matches("[A-Za-z0-9/]+") && hasRandomWord(value));
+    }
+
+    /** Returns whether a value looks like the name of a directory or a class, such as {@code test-classes} or {@code Inventory2}. */
+    static boolean isLikeName(String value) {
+        return NAME.matcher(value).matches();
     }
 
     static boolean hasUuid(String value) {

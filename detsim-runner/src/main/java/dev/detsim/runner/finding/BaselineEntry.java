@@ -95,6 +95,12 @@ public record BaselineEntry(String test, StatedFailure symptom, Optional<EntryId
                 || nameHash().filter(hash -> hash.equals(hashOf(name))).isPresent();
     }
 
+    /** Returns whether it may name a test of a JSON report. A name with a mask stands for each invocation of its method. */
+    public boolean mayBeFor(String reported) {
+        return isFor(reported)
+                || (reported.contains(Secrets.MASK) && Secrets.matchesBeginning(method(), printable(reported)));
+    }
+
     /**
      * Returns the line to print for an entry with an identifier. It has no secret, and reads back as an entry for the same test and failure.
      * If masking, the console's encoding or the syntax would change the name, the name's hash follows it. The symptom is only a description,

@@ -119,7 +119,7 @@ public record Before(String subject, SeedCounts seeds, Map<Long, Optional<Instan
     public boolean isExcusedBy(BaselineEntry entry) {
         // The entry of a bug in error handling names the main code, and not a test.
         return symptoms.stream()
-                .filter(symptom -> entry.isFor(symptom.test)
+                .filter(symptom -> entry.mayBeFor(symptom.test)
                         || symptom.exception.equals(ErrorHandlingError.class.getName()))
                 .anyMatch(symptom -> FailureIdentity.mayExcuse(entry, symptom.exception, symptom.ids));
     }

@@ -34,7 +34,10 @@ public final class Json {
 
     /** The members with names, paths, commands and plans. The values in commands and plans were masked when those were written. */
     private static final Pattern COMPOSED = Pattern.compile(
-            "test|subject|module|failed|script|command|keep|plan|faults|fingerprint|ids|hash|detsim\\.(?!command).+");
+            "subject|module|script|command|keep|plan|faults|fingerprint|ids|hash|detsim\\.(?!command).+");
+
+    /** The members with the names of tests, which can include the values of parameters. */
+    private static final Pattern TESTS = Pattern.compile("test|failed");
 
     private Json() {
     }
@@ -128,8 +131,12 @@ public final class Json {
     private static final class Texts extends TypeAdapter<String> {
         @Override
         public void write(JsonWriter out, String text) throws IOException {
-            boolean isComposed = out instanceof MemberWriter writer && COMPOSED.matcher(writer.member).matches();
-            out.value(isComposed ? text : Secrets.mask(text));
+            String member = out instanceof MemberWriter writer ? writer.member : "";
+            if (COMPOSED.matcher(member).matches()) {
+                out.value(text);
+            } else {
+                out.value(TESTS.matcher(member).matches() ? Secrets.maskTestName(text) : Secrets.mask(text));
+            }
         }
 
         @Override

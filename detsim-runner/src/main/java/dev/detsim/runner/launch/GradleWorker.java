@@ -48,10 +48,16 @@ public final class GradleWorker {
     /** Prints the whole report of a failure on Gradle's console, unless Gradle shows it or it has been printed. */
     public static synchronized void showFailure(Throwable failure) {
         if (isThisJvm() && !Boolean.getBoolean(SHOWS_FAILURES) && SHOWN.add(failure)) {
-            // A report was masked where it was written. Only that JVM knows which of its lines are commands.
-            print("detsim: " + (failure instanceof AssertionError ? failure
-                    : Secrets.mask(Objects.requireNonNullElse(failure.getMessage(), failure.toString()))));
+            print("detsim: " + textOf(failure));
         }
+    }
+
+    /** Returns the masked text of a failure. Masking a relayed report again could break commands that this JVM does not know. */
+    static String textOf(Throwable failure) {
+        if (failure instanceof AssertionError) {
+            return RelayedThrowable.isRelayed(failure) ? failure.toString() : Secrets.mask(failure.toString());
+        }
+        return Secrets.mask(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
     }
 
     private static void print(String line) {

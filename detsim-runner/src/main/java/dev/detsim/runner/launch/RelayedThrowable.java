@@ -1,5 +1,6 @@
 package dev.detsim.runner.launch;
 
+import dev.detsim.core.secret.Secrets;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Serializable;
@@ -13,7 +14,7 @@ import org.opentest4j.TestAbortedException;
 /**
  * An exception on its way to a JVM that may be too old to load its class. It keeps what build tools and IDEs show.
  *
- * @param text     the result of {@code toString}
+ * @param text     the result of {@code toString}, masked by the JVM that has thrown it
  * @param printed  the output of {@code printStackTrace}
  * @param compared the expected and the actual value of an assertion, or nothing
  */
@@ -33,14 +34,19 @@ public record RelayedThrowable(Kind kind, @Nullable String message, String text,
                 : thrown instanceof SimulationException exception ? exception.original : of(thrown, MAX_DEPTH);
     }
 
+    /** Returns whether an exception stands for one of another JVM. */
+    static boolean isRelayed(Throwable thrown) {
+        return thrown instanceof SimulationFailure || thrown instanceof SimulationException;
+    }
+
     private static RelayedThrowable of(Throwable thrown, int depth) {
         var kind = thrown instanceof TestAbortedException ? Kind.ABORTED
                 : thrown instanceof AssertionError ? Kind.ASSERTION : Kind.OTHER;
         var printed = new StringWriter();
         thrown.printStackTrace(new PrintWriter(printed));
         var cause = thrown.getCause();
-        return new RelayedThrowable(kind, thrown.getMessage(), thrown.toString(), printed.toString(), compared(thrown),
-                List.of(thrown.getStackTrace()), cause == null || depth == 0 ? null : of(cause, depth - 1));
+        return new RelayedThrowable(kind, thrown.getMessage(), Secrets.mask(thrown.toString()), printed.toString(),
+                compared(thrown), List.of(thrown.getStackTrace()), cause == null || depth == 0 ? null : of(cause, depth - 1));
     }
 
     private static List<String> compared(Throwable thrown) {

@@ -2,6 +2,7 @@ package dev.detsim.runner.report;
 
 import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.json.Json;
 import dev.detsim.runner.report.TestReport.Verdict;
 import java.io.IOException;
@@ -151,6 +152,6 @@ public final class ReportFile {
     }
 
     private String key(String module, String test) {
-        return "%s %s %s".formatted(file, module, test);
+        return "%s %s %s".formatted(file, module, Secrets.maskTestName(test));
     }
 }

@@ -1,5 +1,6 @@
 package dev.detsim.runner.summary;
 
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.json.Json;
 import java.util.List;
 import java.util.Locale;
@@ -123,7 +124,7 @@ public record SummaryRow(Section section, String rank, String subject, long test
 
     /** Returns it as a line of text. */
     public String line() {
-        return Json.encode(this);
+        return Json.encode(new SummaryRow(section, rank, Secrets.maskTestName(subject), tests, text, group, module));
     }
 
     /** Reads a {@link #line}. */

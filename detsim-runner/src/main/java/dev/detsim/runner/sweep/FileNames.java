@@ -1,5 +1,6 @@
 package dev.detsim.runner.sweep;
 
+import dev.detsim.core.secret.Secrets;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -24,12 +25,16 @@ public final class FileNames {
 
     /** Returns the name for the files of a subject. */
     public static String of(Subject subject) {
-        return of(subject, subject.qualified());
+        return of(subject, subject.qualified(), subject.qualified());
     }
 
-    /** Returns the name for the files of one test of a subject, given the test's qualified name. */
+    /** Returns the name for the files of one test of a subject, given the test's qualified name. Secrets among its parameters are left out. */
     public static String of(Subject subject, String test) {
-        var plain = test.replace('$', '.');
+        return of(subject, test, Secrets.maskTestName(test));
+    }
+
+    private static String of(Subject subject, String test, String shown) {
+        var plain = shown.replace('$', '.');
         if (plain.length() <= LONGEST && PLAIN.matcher(plain).matches() && !isAmbiguous(subject, test)) {
             return plain;
         }

@@ -82,11 +82,21 @@ class BaselineTest {
         "f-disturbed, f-order, false", "f-undisturbed, f-order, true", "f-order, f-undisturbed, false",
         "f-undisturbed, f-preemption, false", "f-delay@1ms, f-preemption, false", "f-preemption, f-delay@1ms, false",
         "f-kill, f-power_off, false", "f-kill, f-kill-pause, true", "f-kill-pause, f-kill, false",
-        "f-kill, f-fragile-kill, true", "f-fragile-kill, f-kill, false", "f-fragile-kill, f-fragile-pause, true",
+        "f-kill, f-fragile-kill, true", "f-fragile-kill, f-kill, false", "f-fragile-kill, f-fragile-pause, false",
+        "f-fragile-kill, f-fragile-partition, false", "f-fragile-kill, f-fragile-kill, true",
+        "f-fragile-kill, f-fragile-kill-pause, true", "f-fragile-kill-pause, f-fragile-kill, false",
         "f-delay@8ms, f-delay@2ms, true", "f-delay@8ms, f-delay@1ms, false", "f-delay@2ms, f-delay@250us, false",
         "f-delay@1ms, f-delay@64ms, true", "f-delay@1ms, f-steady_delay@1ms, false"})
     void anEntryExcusesOnlyAFailureThatNeedsAtLeastAsMuch(String entry, String failure, boolean isExcused) {
         assertThat(EntryId.parse(entry).covers(EntryId.parse(failure))).isEqualTo(isExcused);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.B.c[0: ***] @0123456789ab, a.B.c[0: ***], true", "a.B.c[0: ann], a.B.c[0: ***], true",
+        "a.B.***[0: ***] @0123456789ab, a.B.c[0: ***], true", "a.B.d[0: ann], a.B.c[0: ***], false",
+        "a.B.c[0: ann], a.B.c[1: bob], false"})
+    void anEntryMayBeForAReportedTestWhoseNameIsMasked(String name, String reported, boolean mayBe) {
+        assertThat(BaselineEntry.parse(name + " :: a.Error :: id 0").orElseThrow().mayBeFor(reported)).isEqualTo(mayBe);
     }
 
     @Test

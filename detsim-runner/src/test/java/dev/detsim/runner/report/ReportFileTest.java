@@ -63,6 +63,22 @@ class ReportFileTest {
         }
     }
 
+    @Test
+    void aSecretAmongTheParametersOfATestIsMaskedAndTheTestStillReplacesItself() throws IOException {
+        try {
+            Secrets.learn("DB_PASSWORD", "stockroom");
+            Files.writeString(file(), "{\"detsim\": \"1\", \"tests\": [{\"module\": \"a\", \"test\": \"T.stockroom[0: ***]\"}]}");
+            var failed = new TestReport("T.stockroom[0: stockroom]", "T", "a", Verdict.FAILED, Optional.empty(), START,
+                    BigDecimal.ONE, new TestReport.Seeds(0, Optional.of(10), 10, 1, 10), Map.of(), "", List.of(),
+                    List.of(), Optional.empty());
+            new ReportFile(file().toString(), Optional.empty()).add(List.of(failed));
+            assertThat(tests()).containsExactly("a/T.stockroom[0: ***]");
+            assertThat(Files.readString(file())).doesNotContain(" stockroom");
+        } finally {
+            Secrets.forget();
+        }
+    }
+
     /** A test that is run again in the same build has two verdicts. */
     @Test
     void aRetryHidesNothing() throws IOException {
