@@ -7,6 +7,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
@@ -14,33 +15,19 @@ import org.objectweb.asm.Type;
 
 /** Adds the calls of {@link DetsimProject} that a daemon needs in a few classes of libraries. No simulation can observe them. */
 final class DaemonCalls {
-    private static final String PROJECT = Type.getInternalName(DetsimProject.class);
+    private static final String PROJECT = "java/lang/DetsimProject";
 
     private DaemonCalls() {
     }
 
-    /** Returns a class whose initializer reports its start and its end. The rule {@code init} does that for rewritten classes. */
+    /** Returns a class whose initializer reports its start and its end, also if it throws. The rule {@code init} does that for rewritten classes. */
     static byte[] aroundInitializer(String name, byte[] classFile) {
-        if (new ClassReader(classFile).readShort(6) < Opcodes.V1_5) { // An older class file cannot name its class.
+        int version = new ClassReader(classFile).readShort(6);
+        if (version < Opcodes.V1_5) { // An older class file cannot name its class.
             return classFile;
         }
-        return edit(classFile, (method, next) -> !method.equals("<clinit>()V") ? next : new Longer(next) {
-            @Override
-            public void visitCode() {
-                super.visitCode();
-                visitLdcInsn(name);
-                visitMethodInsn(Opcodes.INVOKESTATIC, PROJECT, "initializing", "(Ljava/lang/String;)V", false);
-            }
-
-            @Override
-            public void visitInsn(int opcode) {
-                if (opcode == Opcodes.RETURN) {
-                    visitLdcInsn(Type.getObjectType(name));
-                    visitMethodInsn(Opcodes.INVOKESTATIC, PROJECT, "initialized", "(Ljava/lang/Class;)V", false);
-                }
-                super.visitInsn(opcode);
-            }
-        });
+        return edit(classFile, (method, next) -> !method.equals("<clinit>()V") ? next
+                : new Initializer(next, name, version >= Opcodes.V1_6));
     }
 
     /** Returns a class whose methods report that a build uses it. */
@@ -79,7 +66,55 @@ final class DaemonCalls {
         }
     }
 
-    /** Makes room on the operand stack for the argument of an added call. */
+    /** Reports the start of an initializer, each return, and each exception that leaves it. */
+    private static final class Initializer extends Longer {
+        private final Label start = new Label();
+        private final String owner;
+        private final boolean hasFrames;
+
+        Initializer(MethodVisitor next, String owner, boolean hasFrames) {
+            super(next);
+            this.owner = owner;
+            this.hasFrames = hasFrames;
+        }
+
+        @Override
+        public void visitCode() {
+            super.visitCode();
+            visitLdcInsn(owner);
+            visitMethodInsn(Opcodes.INVOKESTATIC, PROJECT, "initializing", "(Ljava/lang/String;)V", false);
+            visitLabel(start);
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+            if (opcode == Opcodes.RETURN) {
+                reportEnd();
+            }
+            super.visitInsn(opcode);
+        }
+
+        /** The added handler comes last in the exception table, so that the initializer's own handlers take precedence. */
+        @Override
+        public void visitMaxs(int stack, int locals) {
+            var handler = new Label();
+            visitTryCatchBlock(start, handler, handler, null);
+            visitLabel(handler);
+            if (hasFrames) {
+                visitFrame(Opcodes.F_FULL, 0, new Object[0], 1, new Object[] {Type.getInternalName(Throwable.class)});
+            }
+            reportEnd();
+            visitInsn(Opcodes.ATHROW);
+            super.visitMaxs(Math.max(stack, 1), locals);
+        }
+
+        private void reportEnd() {
+            visitLdcInsn(Type.getObjectType(owner));
+            visitMethodInsn(Opcodes.INVOKESTATIC, PROJECT, "initialized", "(Ljava/lang/Class;)V", false);
+        }
+    }
+
+    /** Adds one slot to the operand stack, for the argument of an added call. */
     private static class Longer extends MethodVisitor {
         Longer(MethodVisitor next) {
             super(Opcodes.ASM9, next);
