@@ -23,7 +23,7 @@ final class StaticSnapshot {
 
     private final Predicate<Class<?>> isShared;
     private final List<Runnable> writes = new ArrayList<>();
-    private final List<Object> found = new ArrayList<>();
+    private final VisitedObjects found = new VisitedObjects();
 
     private StaticSnapshot(Predicate<Class<?>> isShared) {
         this.isShared = isShared;
@@ -32,7 +32,7 @@ final class StaticSnapshot {
     /** Returns the current state of a class. */
     static StaticSnapshot of(Class<?> type, Predicate<Class<?>> isShared) {
         var state = new StaticSnapshot(isShared);
-        for (Field field : fieldsOf(type, true)) {
+        for (Field field : DetsimFields.declared(type, true)) {
             state.copy(field, U.staticFieldBase(field), U.staticFieldOffset(field));
         }
         for (int next = 0; next < state.found.size(); next++) {
@@ -44,7 +44,7 @@ final class StaticSnapshot {
     /** Returns the first state of a class without an initializer, whose variables start with zero. */
     static StaticSnapshot zeroed(Class<?> type) {
         var state = new StaticSnapshot(_ -> false);
-        for (Field field : fieldsOf(type, true)) {
+        for (Field field : DetsimFields.declared(type, true)) {
             if (!Modifier.isFinal(field.getModifiers())) {
                 state.remember(field.getType(), U.staticFieldBase(field), U.staticFieldOffset(field), null, 0);
             }
@@ -62,20 +62,6 @@ final class StaticSnapshot {
         writes.forEach(Runnable::run);
     }
 
-    private static List<Field> fieldsOf(Class<?> type, boolean areStatic) {
-        var fields = new ArrayList<Field>();
-        try {
-            for (Field field : type.getDeclaredFields()) {
-                if (Modifier.isStatic(field.getModifiers()) == areStatic) {
-                    fields.add(field);
-                }
-            }
-        } catch (LinkageError fieldTypeIsMissing) {
-            // Reflection then lists no field of that class.
-        }
-        return fields;
-    }
-
     @SuppressWarnings("SuspiciousSystemArraycopy")
     private void copyContent(Object object) {
         if (object.getClass().isArray()) {
@@ -89,7 +75,7 @@ final class StaticSnapshot {
         }
         for (Class<?> level = object.getClass(); level != null; level = level.getSuperclass()) {
             if (isData(level)) {
-                for (Field field : fieldsOf(level, false)) {
+                for (Field field : DetsimFields.declared(level, false)) {
                     copy(field, object, U.objectFieldOffset(field));
                 }
             }
@@ -101,48 +87,17 @@ final class StaticSnapshot {
         Object reference = type.isPrimitive() ? null : U.getReferenceVolatile(base, offset);
         follow(reference);
         if (!Modifier.isFinal(field.getModifiers())) {
-            remember(type, base, offset, reference, switch (sizeOf(type)) {
-                case Byte.BYTES -> U.getByte(base, offset);
-                case Short.BYTES -> U.getShort(base, offset);
-                case Integer.BYTES -> U.getInt(base, offset);
-                case Long.BYTES -> U.getLong(base, offset);
-                default -> 0;
-            });
+            remember(type, base, offset, reference, type.isPrimitive() ? DetsimFields.bits(base, offset, type) : 0);
         }
     }
 
     private void remember(Class<?> type, Object base, long offset, @Nullable Object reference, long bits) {
-        int size = sizeOf(type);
-        writes.add(() -> {
-            switch (size) {
-                case Byte.BYTES -> U.putByteVolatile(base, offset, (byte) bits);
-                case Short.BYTES -> U.putShortVolatile(base, offset, (short) bits);
-                case Integer.BYTES -> U.putIntVolatile(base, offset, (int) bits);
-                case Long.BYTES -> U.putLongVolatile(base, offset, bits);
-                default -> U.putReferenceVolatile(base, offset, reference);
-            }
-        });
+        writes.add(type.isPrimitive() ? () -> DetsimFields.setBits(base, offset, type, bits)
+                : () -> U.putReferenceVolatile(base, offset, reference));
     }
 
-    /** Returns the bytes of a primitive type; 0 for a reference. */
-    private static int sizeOf(Class<?> type) {
-        return switch (type.isPrimitive() ? type.getName() : "") {
-            case "boolean", "byte" -> Byte.BYTES;
-            case "char", "short" -> Short.BYTES;
-            case "int", "float" -> Integer.BYTES;
-            case "long", "double" -> Long.BYTES;
-            default -> 0;
-        };
-    }
-
-    @SuppressWarnings("ReferenceEquality")
     private void follow(@Nullable Object object) {
         if (object != null && (object.getClass().isArray() || isData(object.getClass()))) {
-            for (Object earlier : found) {
-                if (earlier == object) {
-                    return;
-                }
-            }
             found.add(object);
         }
     }

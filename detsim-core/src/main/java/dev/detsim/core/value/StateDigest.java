@@ -73,19 +73,10 @@ public final class StateDigest {
 
     private void read(Object owner, Part part, boolean isChangeable) {
         if (part.type.isPrimitive()) {
-            add(part.key, bitsOf(owner, part), isChangeable || !part.isFinal);
+            add(part.key, DetsimFields.bits(owner, part.offset, part.type), isChangeable || !part.isFinal);
         } else {
             reach(U.getReference(owner, part.offset), part.key, isChangeable || !part.isFinal);
         }
-    }
-
-    private static long bitsOf(Object owner, Part part) {
-        return switch (part.type.getName()) {
-            case "long", "double" -> U.getLong(owner, part.offset);
-            case "int", "float" -> U.getInt(owner, part.offset);
-            case "short", "char" -> U.getShort(owner, part.offset);
-            default -> U.getByte(owner, part.offset);
-        };
     }
 
     private void add(long key, long bits, boolean isChangeable) {
@@ -139,17 +130,13 @@ public final class StateDigest {
     private static List<Part> partsOf(Class<?> type) {
         var parts = new ArrayList<Part>();
         boolean isImmutable = type.getName().startsWith("java.util.ImmutableCollections");
-        try {
-            for (Class<?> level = type; level != null && !isOpaque(level); level = level.getSuperclass()) {
-                for (Field field : level.getDeclaredFields()) {
-                    if (!Modifier.isStatic(field.getModifiers()) && !isCache(field)) {
-                        boolean isFinal = Modifier.isFinal(field.getModifiers());
-                        parts.add(Part.of(field, isImmutable || (isFinal && !field.getType().isArray())));
-                    }
+        for (Class<?> level = type; level != null && !isOpaque(level); level = level.getSuperclass()) {
+            for (Field field : DetsimFields.declared(level, false)) {
+                if (!isCache(field)) {
+                    boolean isFinal = Modifier.isFinal(field.getModifiers());
+                    parts.add(Part.of(field, isImmutable || (isFinal && !field.getType().isArray())));
                 }
             }
-        } catch (LinkageError fieldTypeIsMissing) {
-            // Reflection then lists no field of that class.
         }
         return parts;
     }
