@@ -3,6 +3,7 @@ package dev.detsim.agent.cache;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.detsim.agent.AgentException;
+import dev.detsim.agent.AtomicFile;
 import dev.detsim.agent.CacheHome;
 import dev.detsim.agent.classfile.Relevance;
 import dev.detsim.agent.jdk.JdkNeeds;
@@ -124,7 +125,7 @@ public record CacheDirectory(Optional<Path> path) {
     /** A full disk costs time at the next start, nothing else. */
     private static void store(Path directory, String name, byte[] bytes, Consumer<String> log) {
         try {
-            CacheFile.store(directory.resolve(name), bytes);
+            AtomicFile.write(directory.resolve(name), bytes);
             deleteOldest(directory);
         } catch (IOException e) {
             log.accept("cache not stored: " + e);

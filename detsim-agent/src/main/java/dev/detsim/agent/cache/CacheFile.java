@@ -8,9 +8,7 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
@@ -55,17 +53,6 @@ public final class CacheFile {
 
     private static int checksum(byte[] file) {
         return JdkCache.checksum(file, HEAD, file.length - HEAD);
-    }
-
-    /** Puts a file into its place, where it appears whole. */
-    public static void store(Path file, byte[] bytes) throws IOException {
-        Path temporary = file.resolveSibling(
-                file.getFileName() + "." + ProcessHandle.current().pid() + "-" + System.nanoTime() + ".tmp");
-        try {
-            Files.move(Files.write(temporary, bytes), file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(temporary); // It would keep a full disk full.
-        }
     }
 
     /** Deletes the least recently modified files whose names begin with {@code prefix}, until the rest have at most so many bytes. */

@@ -1,5 +1,6 @@
 package dev.detsim.agent.statics;
 
+import dev.detsim.agent.AtomicFile;
 import dev.detsim.agent.cache.CacheFile;
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -186,7 +187,7 @@ public final class StaticsCache {
             }
             if (hasChanged()) {
                 changed = false;
-                CacheFile.store(file, StaticsFormat.write(key, content()));
+                AtomicFile.write(file, StaticsFormat.write(key, content()));
             }
             if (hasGrown) {
                 CacheFile.limit(Objects.requireNonNull(file.getParent()), OF_JAR, JAR_BYTES);
@@ -204,7 +205,7 @@ public final class StaticsCache {
         if (wasChanged) {
             Map<String, Entry> all = new TreeMap<>(read(own, key, log).entries());
             all.putAll(entries);
-            CacheFile.store(own, StaticsFormat.write(key, new Content(ClassPathFiles.Memory.NONE, all)));
+            AtomicFile.write(own, StaticsFormat.write(key, new Content(ClassPathFiles.Memory.NONE, all)));
         } else {
             own.toFile().setLastModified(System.currentTimeMillis());
         }
