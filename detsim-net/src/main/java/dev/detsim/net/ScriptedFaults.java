@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A fault meets the packets that it selects and can affect, whatever its rate. One that selects only by node and port also counts in two
  * other cases. First, it selects the replies to packets that another fault selects: of {@code to(n).cut()} and {@code from(n).cut()}, one often
- * leaves nothing for the other. Second, it is an {@linkplain Reach#OUTAGE outage} of a link that the program uses earlier or later.
+ * leaves nothing for the other. Second, it is an {@linkplain Reach#OUTAGE outage} of a link that the program uses earlier or later. Later use counts
+ * because a correct test may cut a link to show that a client does not connect before it must.
  */
 final class ScriptedFaults {
     private static final String NO_LINK = "it selects no link between two different nodes";
@@ -37,6 +39,7 @@ final class ScriptedFaults {
     private final List<Watch> unmet = new ArrayList<>();
     /** The names of the calls that have met traffic. Looked up, never iterated. */
     private final Set<String> met = new HashSet<>();
+    private boolean isIgnoring;
 
     ScriptedFaults(DriverContext context, Network network, OpenSockets sockets) {
         this.context = context;
@@ -44,10 +47,20 @@ final class ScriptedFaults {
         this.sockets = sockets;
     }
 
+    /** Installs faults without watching them, and without the cost of looking for their caller on the stack. */
+    Fault ignoring(Supplier<Fault> install) {
+        isIgnoring = true;
+        try {
+            return install.get();
+        } finally {
+            isIgnoring = false;
+        }
+    }
+
     /** Returns the watch on the fault that the current call of {@code verb} asks for; null if the caller is not the test. */
     @Nullable
     Watch watch(String verb, Selection selection, Reach reach) {
-        ScriptedCall call = ScriptedCall.current(context, verb).orElse(null);
+        ScriptedCall call = isIgnoring ? null : ScriptedCall.current(context, verb).orElse(null);
         if (call == null) {
             return null;
         }

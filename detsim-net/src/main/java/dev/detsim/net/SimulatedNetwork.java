@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The network of one world. Hosts are joined by links with a latency; what a node sends to itself takes microseconds and knows
@@ -136,6 +137,11 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
                     "partition of " + namesOf(nodes) + ": expected each node only once; remove the duplicates");
         }
         return arrange(Shapes.<Node>shuffled(nodes, shapes), shape);
+    }
+
+    @Override
+    public Fault random(Function<NetworkDriver, Fault> install) {
+        return faults.scripted.ignoring(() -> install.apply(this));
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.detsim.Partition;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The network of one world: what the code under test reaches through the hooks, and the verbs that a test has for it. */
 public interface NetworkDriver extends DetsimNetwork, Network {
@@ -24,6 +25,9 @@ public interface NetworkDriver extends DetsimNetwork, Network {
 
     /** The first servers that were called and have never been in the world, for reports: {@code localhost:5432}. */
     List<String> missing();
+
+    /** Installs a random fault, which a sweep does not judge like one that the test asks for. The function must not block. */
+    Fault random(Function<NetworkDriver, Fault> install);
 
     /** As {@link #partition(java.util.Collection, Partition)}, but the order of nodes says who is where. */
     Fault arrange(List<? extends Node> nodes, Partition shape);

@@ -78,20 +78,21 @@ public final class FaultActions {
             case KILL -> crash(chosen(e), SimNode::kill);
             case POWER_OFF -> crash(chosen(e), SimNode::powerOff);
             case PAUSE -> pause(chosen(e).get(0));
-            case PARTITION -> network().partition(chosen(e), others(e));
-            case PARTITION_ONE_WAY -> network().partitionOneWay(chosen(e), others(e));
-            case SLOW_LINK -> e.steady().map(direction -> delay(e, direction, nanos)).orElseGet(() -> slow(e));
-            case LOSS -> both(network().loss(e.strength() / 100.0), network().duplication(e.strength() / 100.0));
-            case BRIDGE -> network().arrange(ordered(e), Partition.BRIDGE);
-            case MAJORITIES_RING -> network().arrange(ordered(e), Partition.MAJORITIES_RING);
-            case HOLD -> network().from(chosen(e).get(0)).hold();
-            case REORDERING -> reorder(e);
-            case CORRUPTION -> network().corruption(e.strength() / 100.0);
+            case PARTITION -> network().random(net -> net.partition(chosen(e), others(e)));
+            case PARTITION_ONE_WAY -> network().random(net -> net.partitionOneWay(chosen(e), others(e)));
+            case SLOW_LINK -> network()
+                    .random(_ -> e.steady().map(direction -> delay(e, direction, nanos)).orElseGet(() -> slow(e)));
+            case LOSS -> network().random(net -> both(net.loss(e.strength() / 100.0), net.duplication(e.strength() / 100.0)));
+            case BRIDGE -> network().random(net -> net.arrange(ordered(e), Partition.BRIDGE));
+            case MAJORITIES_RING -> network().random(net -> net.arrange(ordered(e), Partition.MAJORITIES_RING));
+            case HOLD -> network().random(net -> net.from(chosen(e).get(0)).hold());
+            case REORDERING -> network().random(_ -> reorder(e));
+            case CORRUPTION -> network().random(net -> net.corruption(e.strength() / 100.0));
             case DISK_STALL -> chosen(e).get(0).fail(DiskError.STALL, 1);
             case DISK_ERROR -> e.strength() == FaultEvent.ONCE ? chosen(e).get(0).failOnce(effects.isCallerOf(e))
                     : brokenDisk(chosen(e).get(0), e.strength() / 100.0);
             case CLOCK_JUMP -> chosen(e).get(0).jump(Duration.ofMillis(e.strength()));
-            case BANDWIDTH -> network().bandwidth(e.strength() * 1000L, QUEUE);
+            case BANDWIDTH -> network().random(net -> net.bandwidth(e.strength() * 1000L, QUEUE));
             case RESET, RESET_ONE_WAY ->
                 once(() -> reset(e));
             case SILENT_CONNECTION -> once(() -> silence(e));

@@ -14,6 +14,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
 /** What a run tells the sweep about the faults that its test asks for. */
@@ -91,6 +92,26 @@ class ScriptedFaultsTest {
             nodes.network().port(PORT).cut().close();
             nodes.network().port(PORT + 1).loss(1).close();
         })).containsExactly("cut: met", "loss: unmet", "partition: met");
+    }
+
+    /** The cut is what would fail this test if the client connected early, so it counts although the link is first used after it. */
+    @Test
+    void anOutageMayShowThatAClientConnectsOnlyOnItsFirstUse() {
+        assertThat(outcomes(nodes -> {
+            Callable<?> connectsOnUse;
+            try (Fault _ = nodes.network().to(nodes.b()).cut()) {
+                connectsOnUse = () -> TwoNodes.connect(nodes.a(), nodes.b(), PORT);
+            }
+            connectsOnUse.call();
+        })).containsExactly("cut: met");
+    }
+
+    @Test
+    void anOutageOfALinkThatIsNeverUsedMeetsNothing() {
+        assertThat(outcomes(nodes -> {
+            nodes.network().partition(List.of(nodes.a()), List.of(nodes.b())).close();
+            Thread.sleep(1000);
+        })).containsExactly("partition: unmet");
     }
 
     @Test
@@ -174,6 +195,20 @@ class ScriptedFaultsTest {
 
         assertThat(run.counters()).containsKey("drawn.partition");
         assertThat(suffixes(run.counters(), ScriptedCounters.CALLS)).isEmpty();
+    }
+
+    @Test
+    void aFaultOfTheTestIsStillJudgedAfterRandomOnes() {
+        var run = Worlds.run(RunOptions.of(1), sim -> {
+            List<Node> nodes = sim.nodes("n", 3);
+            nodes.forEach(node -> node.main(() -> Thread.sleep(60_000)).start());
+            sim.faults(Faults.swarm().only(FaultKind.PARTITION), nodes);
+            Thread.sleep(10_000);
+            sim.network().hold().close();
+        });
+
+        assertThat(run.counters()).containsKey("drawn.partition");
+        assertThat(suffixes(run.counters(), ScriptedCounters.CALLS)).singleElement().asString().startsWith("hold at ");
     }
 
     @Test
