@@ -5,6 +5,7 @@ import dev.detsim.check.Anomaly;
 import dev.detsim.check.Operation;
 import dev.detsim.check.Outcome;
 import dev.detsim.core.access.WorldAccess;
+import dev.detsim.core.trace.CounterNames;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,10 +25,6 @@ import java.util.function.Supplier;
  */
 record ThrowingMethods<T>(List<ObjectWorkload.Method<T>> methods, Supplier<? extends T> models, int largestArgument,
         int longest) {
-    /** The prefix of the number of an operation's calls that have returned. The runner reads these counters. */
-    private static final String RETURNS = "workload returns: ";
-    /** The prefix of the number of an operation's calls that have thrown one class of exception. */
-    private static final String THROWS = "workload throws: ";
     /** The number of calls after which the search gives up; about as many as in 3,000 default seeds. */
     private static final int MOST_CALLS = 50_000;
 
@@ -39,10 +36,10 @@ record ThrowingMethods<T>(List<ObjectWorkload.Method<T>> methods, Supplier<? ext
             String name = call.input().substring(0, call.input().lastIndexOf('('));
             if (call.outcome() instanceof Outcome.Returned<Object> returned
                     && returned.output() instanceof ObjectModel.Thrown thrown) {
-                sim.count(THROWS + name + " " + thrown.type(), 1);
+                sim.count(CounterNames.WORKLOAD_THROWS + name + " " + thrown.type(), 1);
                 throwing.putIfAbsent(name, call);
             } else {
-                sim.count(RETURNS + name, 1);
+                sim.count(CounterNames.WORKLOAD_RETURNS + name, 1);
                 returning.add(name);
             }
         }

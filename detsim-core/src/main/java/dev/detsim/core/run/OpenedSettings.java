@@ -1,5 +1,6 @@
 package dev.detsim.core.run;
 
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.secret.Secrets;
 import java.io.File;
 import java.io.FileInputStream;
@@ -16,15 +17,12 @@ final class OpenedSettings implements Runnable {
         if (files.length == 0) {
             return;
         }
-        DetsimMode.enterReal();
-        try {
+        RealMode.run(() -> {
             for (String file : files) {
                 learn(file);
             }
             DetsimSettingsFiles.remove(files);
-        } finally {
-            DetsimMode.exitReal();
-        }
+        });
     }
 
     private static void learn(String name) {

@@ -3,6 +3,7 @@ package dev.detsim.fs.jdk;
 import dev.detsim.DiskError;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.WaitQueue;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.SystemCall;
 import dev.detsim.fs.jdk.DiskEffects.Unlock;
@@ -84,15 +85,12 @@ final class OpenFiles {
 
     /** Lets outputs mask the secrets of a settings file. This read is no operation of the program, so it has no effect on the run. */
     private static void learnSecrets(String path, RegularFile file) {
-        DetsimMode.enterReal();
-        try {
+        RealMode.run(() -> {
             var content = ByteBuffer.allocate((int) Math.min(file.size(), DetsimSettingsFiles.MOST_BYTES));
             if (file.read(0, content) > 0) {
                 Secrets.learnFile(path, content.array(), false);
             }
-        } finally {
-            DetsimMode.exitReal();
-        }
+        });
     }
 
     private int add(OpenFile file) {

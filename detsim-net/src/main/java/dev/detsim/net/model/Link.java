@@ -154,7 +154,7 @@ public final class Link {
         }
     }
 
-    /** Whether a packet that is due at a time is held up on its way; if so, {@code arrival} happens when it is released. */
+    /** Whether a packet that is due at a time is held on its way; if so, {@code arrival} happens when it is released. */
     public boolean holds(@Nullable Journey packet, long due, LongConsumer arrival) {
         return packet != null && !local() && rules.hold(packet, due, arrival);
     }

@@ -96,7 +96,7 @@ public final class LinkRules {
         return false;
     }
 
-    /** Whether a rule holds up a packet that is due at a time; if so, {@code arrival} happens later. */
+    /** Whether a rule holds a packet that is due at a time; if so, {@code arrival} happens later. */
     public boolean hold(Journey packet, long due, LongConsumer arrival) {
         Hold hold = holder(packet, due);
         return hold != null && hold.waiting.add(new Hold.Held(++held, packet, arrival));
