@@ -157,7 +157,7 @@ final class WorkloadRun<C extends WorkloadClient, I, O> {
         });
     }
 
-    /** The first and the last tenth of the time run at full speed. Either is enough for a system whose timeouts are generous. */
+    /** The last tenth of the time runs at full speed, and so does the first unless a node keeps resending. Either is enough if timeouts are generous. */
     List<Anomaly> throttled(long deadline, Callable<List<Anomaly>> phase) throws Exception {
         var margin = options.recovery.dividedBy(MARGIN_DIVISOR);
         WorldAccess.of(sim).throttleRecovery(sim.now().plus(margin), Duration.ofNanos(deadline).minus(margin));

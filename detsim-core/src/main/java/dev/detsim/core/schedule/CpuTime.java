@@ -7,9 +7,10 @@ import dev.detsim.core.time.Clock;
  * JVM. They do not depend on the seed's preemptions, or on how other threads wait.
  *
  * <p>
- * Time passes faster in two cases, which would otherwise cost as much real time as virtual time. Neither moves the clock past a timer.
+ * Time passes faster in three cases, which would otherwise cost as much real time as virtual time. None moves the clock past a timer.
  * <ul>
  * <li>All threads that run are in <em>polling loops</em>, which only another thread or the clock can end. The agent marks such loops.
+ * <li>All threads that run are {@linkplain StuckThreads stuck}.
  * <li>The world has worked for very long without being idle. This catches the endless loops that the agent does not recognize.
  * </ul>
  */
@@ -36,11 +37,14 @@ public final class CpuTime {
     private static final int LONG_STREAK = 16;
     /** After n times this much work without idle time, in nanoseconds, work takes 1 + n<sup>3</sup> times as long. */
     private static final long BUSY_NANOS = 250_000_000;
+    /** Only a world that has worked for this many nanoseconds without idle time is checked for stuck threads. */
+    private static final int STUCK_CHECK_NANOS = 100_000;
     /** In a polling loop, a call or a wakeup counts as one iteration for each this many nanoseconds of its price. */
     private static final int WAIT_NANOS_PER_POLL = 25;
 
     private final Clock clock;
     private final ReadySet ready;
+    private final StuckThreads stuck;
     private long busyNanos;
     private long addedNanos;
     private long wakeups;
@@ -52,6 +56,7 @@ public final class CpuTime {
     CpuTime(Clock clock, ReadySet ready) {
         this.clock = clock;
         this.ready = ready;
+        stuck = new StuckThreads(clock, ready);
     }
 
     /** Returns the nanoseconds that have passed beyond the price of the work. */
@@ -62,6 +67,9 @@ public final class CpuTime {
     /** Charges work of a running thread. */
     public void work(ThreadState thread, long nanos) {
         thread.worked(nanos);
+        if (busyNanos > STUCK_CHECK_NANOS) {
+            addedNanos += stuck.worked(thread);
+        }
         if (!thread.isPolling()) {
             epoch++;
         } else if (thread.isBusy() && isAnyReadyWithWork()) {
@@ -87,6 +95,9 @@ public final class CpuTime {
     /** Charges a call or a wakeup by which a thread waits for others. In a polling loop, it counts as one or more iterations. */
     public void waiting(ThreadState thread, long nanos) {
         work(thread, nanos);
+        if (thread.retryStreak != null) {
+            stuck.waited(thread.retryStreak);
+        }
         if (thread.isPolling()) {
             speedUp(thread, nanos / WAIT_NANOS_PER_POLL);
         }
@@ -181,11 +192,13 @@ public final class CpuTime {
         busyNanos = 0;
         wakeups = 0;
         epoch++;
+        stuck.progressed();
         return true;
     }
 
     /** Notes that a thread has ended, so that its work was not endless. */
     void ended() {
         busyNanos = 0;
+        stuck.progressed();
     }
 }

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 
 /**
  * Slows down the threads and nodes that keep retrying a failed call or start while a test only waits, so that the wait does not cost much real
- * time. They pay for their failures in virtual time, by counts that are the same in every JVM. Work that succeeds is never delayed, because a
- * correct program may have a deadline for it.
+ * time. They pay for their failures in virtual time, by counts that are the same in every JVM. During a recovery, it also slows
+ * down {@link Resends}. Other work that succeeds is never delayed, because a correct program may have a deadline for it.
  *
  * <p>
  * It applies only in periods whose end detsim has chosen: the faults of a workload, a long outage, and the middle of the time for recovery.
@@ -36,6 +36,10 @@ public final class Throttle {
     private static final long LONGEST_DELAY = 100 * MILLISECOND;
     /** If a process exceeds its burst by this much, its failing threads are delayed even though they do not wait. */
     private static final long DEEP_DEBT = 1_000 * MILLISECOND;
+    /** The delay of a thread that has resent a message, when it next wakes. It is far below usual timeouts, as the thread may have other duties. */
+    private static final long RESEND_DELAY = 20 * MILLISECOND;
+    /** Resends need far more evidence than failed calls, so they are watched after this fraction of the time until a recovery is late. */
+    private static final int RESENDS_START_DIVISOR = 10;
     /** The first occurrences of a warning are free. A library that all runs share may log one only in the first of them. */
     private static final int FREE_WARNINGS = 10;
     /** Maximum number of warnings that are told apart. Further ones count as repeated. */
@@ -50,15 +54,19 @@ public final class Throttle {
     /** For each node, the time at which its restarts will be paid. */
     private final Map<String, Long> restartsPaidAt = new TreeMap<>();
     private final Set<String> slowedNodes = new TreeSet<>();
+    private final Resends resends = new Resends();
     private boolean isOn;
     private long credit;
     private long workloadEnd;
     private long outageEnd;
     private long recoveryStart;
     private long recoveryEnd;
+    private long resendsStart;
 
     /** The debt of one process. Its threads share it, because a retry may run in a new thread. */
     static final class Account {
+        /** The number of its changes on the disk since the faults started. */
+        long diskChanges;
         private long paidAt;
         private long usedCredit;
     }
@@ -100,11 +108,31 @@ public final class Throttle {
     public void awaitsRecovery(long start, long end) {
         recoveryStart = start;
         recoveryEnd = end;
+        resendsStart = clock.now() + (start - clock.now()) / RESENDS_START_DIVISOR;
+        resends.progressed();
     }
 
     /** Notes that an operation of a workload has succeeded. */
     public void operationSucceeded() {
         credit += OPERATION_CREDIT;
+        resends.progressed();
+    }
+
+    /** Notes that a running thread has changed its disk. */
+    public void diskChanged(ThreadState thread) {
+        if (isOn) {
+            resends.diskChanged(thread.process);
+        }
+    }
+
+    /** Returns whether messages must now be passed to {@link #sent}. */
+    public boolean watchesMessages() {
+        return isOn && clock.now() >= resendsStart && clock.now() < recoveryEnd;
+    }
+
+    /** Notes a message that a running thread sends to a node. It keeps the array. */
+    public void sent(ThreadState thread, String receiver, byte[] message) {
+        thread.hasResent |= resends.isInLoop(thread.process.host, receiver, message, clock.now());
     }
 
     /** Returns the nanoseconds for which the current outage, or wait for a recovery, still lasts; at most 0 if there is none. */
@@ -142,12 +170,17 @@ public final class Throttle {
         return thread.isCharged && excess(thread.process.account) > DEEP_DEBT ? delay(thread) : 0;
     }
 
-    /** Delays a thread whose wait has just ended, if it has been charged and its process has exceeded its burst. */
+    /** Delays a thread whose wait has just ended, if it has resent a message, or has been charged and its process has exceeded its burst. */
     public void wakes(ThreadState thread) {
         if (thread.isCharged && excess(thread.process.account) > 0) {
             thread.heldUp = Math.max(thread.heldUp, delay(thread));
         }
         thread.isCharged = false;
+        if (thread.hasResent && watchesMessages()) {
+            thread.heldUp = Math.max(thread.heldUp, Math.min(RESEND_DELAY, recoveryEnd - clock.now()));
+            slowedNodes.add(thread.process.host);
+        }
+        thread.hasResent = false;
     }
 
     private void charge(ThreadState thread, long price) {

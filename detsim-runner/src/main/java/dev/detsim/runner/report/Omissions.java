@@ -67,7 +67,7 @@ public final class Omissions {
                 line("no error replies, because the calls are not plain HTTP/1.1: ", Omission.NOT_HTTP, counters),
                 line("upgrades to HTTP/2 were declined within: ", Omission.UPGRADE, counters),
                 line("no crashes aimed between stores to mapped files on: ", Omission.MAPPED_FILE, counters),
-                line("throttled in some seeds, for repeated failed calls or restarts: ", Omission.FULL_SPEED,
+                line("throttled in some seeds, for repeated failed calls, restarts or messages: ", Omission.FULL_SPEED,
                         counters),
                 line("disk profile: only ", Omission.DISK_PROFILE, counters)
                         .filter(_ -> counters.contains(CounterNames.DISK_WRITES))

@@ -18,7 +18,7 @@ final class SpeedUpNotice {
     /** Returns the line for a failing run in which nodes were throttled. */
     static Optional<String> ofThrottle(RunResult run) {
         return Optional.of(Omission.FULL_SPEED.subjects(run.counters().keySet())).filter(nodes -> !nodes.isEmpty())
-                .map(nodes -> "Throttled: %s, for repeated failed calls or restarts. -Ddetsim.delays=none runs at full speed."
+                .map(nodes -> "Throttled: %s, for repeated failed calls, restarts or messages. -Ddetsim.delays=none runs at full speed."
                         .formatted(Plain.line(String.join(", ", nodes))));
     }
 

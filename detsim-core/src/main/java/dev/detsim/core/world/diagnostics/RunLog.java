@@ -3,6 +3,7 @@ package dev.detsim.core.world.diagnostics;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.core.schedule.ThreadState;
 import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CounterNames;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import jdk.internal.misc.Unsafe;
@@ -46,6 +48,7 @@ public final class RunLog {
     private final Trace trace;
     private final PrintedLines lines;
     private final Map<String, Sum> counters = new LinkedHashMap<>();
+    private Consumer<ThreadState> diskListener = _ -> {};
     private @Nullable Object lastLogged;
     private int episode;
     private boolean closed;
@@ -86,7 +89,7 @@ public final class RunLog {
         if (isTraced(running)) {
             trace.fold(kind, value);
             if (kind == Kind.DISK && running != null) {
-                running.process.diskChanges().add(value);
+                diskChanged(running, value);
             }
         }
     }
@@ -102,9 +105,19 @@ public final class RunLog {
         if (isTraced(running)) {
             long checksum = trace.fold(kind, base, offset, length);
             if (kind == Kind.DISK && running != null) {
-                running.process.diskChanges().add(checksum);
+                diskChanged(running, checksum);
             }
         }
+    }
+
+    private void diskChanged(SimThread thread, long checksum) {
+        thread.process.diskChanges().add(checksum);
+        diskListener.accept(thread.state);
+    }
+
+    /** Sets the listener for the threads that change a disk. */
+    public void onDiskChange(Consumer<ThreadState> listener) {
+        diskListener = listener;
     }
 
     /** Returns whether the thread's actions belong to the run. Those of killed threads and of shared class initializers do not. */

@@ -22,6 +22,7 @@ public final class Livelock {
 
     private final long sampleFrom;
     private final Clock clock;
+    private final Threads threads;
     private final StackFinder stacks;
     private final Map<SimThread, Set<String>> loops = new LinkedHashMap<>();
     private int samples;
@@ -30,6 +31,7 @@ public final class Livelock {
     public Livelock(Duration limit, Clock clock, Threads threads) {
         sampleFrom = limit.toNanos() / 10 * 9;
         this.clock = clock;
+        this.threads = threads;
         stacks = new StackFinder(threads);
     }
 
@@ -42,13 +44,19 @@ public final class Livelock {
     public void sample(SimThread thread) {
         if (clock.now() > sampleFrom && samples < SAMPLES && thread.state.isBusy()) {
             samples++;
-            stacks.whereabouts(thread).location().frame()
-                    .ifPresent(frame -> loops.computeIfAbsent(thread, _ -> new TreeSet<>()).add(Location.brief(frame)));
+            noteLine(thread);
         }
+    }
+
+    private void noteLine(SimThread thread) {
+        stacks.whereabouts(thread).location().frame()
+                .ifPresent(frame -> loops.computeIfAbsent(thread, _ -> new TreeSet<>()).add(Location.brief(frame)));
     }
 
     /** Returns a paragraph with the loop of each busy thread, or an empty text if there is none. */
     String describe() {
+        // Time passes so fast for a stuck thread that it may have had no sample.
+        threads.list().stream().filter(thread -> thread.state.isRetrying()).forEach(this::noteLine);
         var busy = loops.entrySet().stream()
                 .filter(loop -> loop.getKey().linked && loop.getKey().state.isBusy())
                 .limit(SHOWN_THREADS)
