@@ -27,6 +27,14 @@ public final class DetsimPollingLoops {
         }
     }
 
+    /** Called before each jump back in a retry loop that does not count as polling. */
+    @ForceInline
+    public static void retries(int loop) {
+        if (DetsimMode.active != 0) {
+            countRetry(loop);
+        }
+    }
+
     /** Called where execution continues after the loop. Other paths can lead there too. */
     @ForceInline
     public static void leaves(int loop) {
@@ -106,6 +114,21 @@ public final class DetsimPollingLoops {
             thread.loop = thread.loop == 0 ? loop : thread.loop;
             thread.loopIterations++;
             thread.iterationCost.repeats(loop);
+            countRetry(thread, loop);
+        }
+    }
+
+    @DontInline
+    private static void countRetry(int loop) {
+        DetsimContinuation thread = observed();
+        if (thread != null) {
+            countRetry(thread, loop);
+        }
+    }
+
+    private static void countRetry(DetsimContinuation thread, int loop) {
+        if (!thread.isPeeking) {
+            thread.retries.repeats(loop, thread.granted - thread.accesses);
         }
     }
 
@@ -116,6 +139,7 @@ public final class DetsimPollingLoops {
             return;
         }
         thread.iterationCost.leaves(loop);
+        thread.retries.leaves(loop);
         if (thread.loop == loop) {
             thread.loop = 0;
             thread.loopIterations = 0;

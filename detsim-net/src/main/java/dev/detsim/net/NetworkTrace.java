@@ -126,6 +126,11 @@ final class NetworkTrace implements Tap {
     }
 
     @Override
+    public void sent(int peer, byte[] data, int offset, int length) {
+        context.sent(peer, data, offset, length);
+    }
+
+    @Override
     public EffectProtocols.@Nullable Connection effectsOf(HostStack server) {
         if (effects == null) {
             effects = context.calls().effectSink().map(EffectProtocols::new).orElse(null);

@@ -116,6 +116,11 @@ public interface DriverContext {
         // only reports want to know
     }
 
+    /** Notes a datagram, or a write to a connection, for the host with the number {@code peer}. That is negative if there is no such host. */
+    default void sent(int peer, byte[] bytes, int offset, int length) {
+        // only the throttle wants to know
+    }
+
     /** Notes that the running thread is about to wait with a timeout of so many nanoseconds, whose timer is due at {@code deadline}. */
     default void setsTimeout(long nanos, long deadline) {
         // only fault injection wants to know

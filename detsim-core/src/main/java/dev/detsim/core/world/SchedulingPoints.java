@@ -5,6 +5,8 @@ import dev.detsim.core.trace.Point;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Stepper;
 import dev.detsim.core.vm.Threads;
+import dev.detsim.core.world.lifecycle.Nodes;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** The scheduling points of the calling thread, where it may be preempted, and where it ends if its process was killed. */
@@ -52,6 +54,15 @@ final class SchedulingPoints {
         SimThread thread = threads.running();
         if (thread != null && thread.isObserved() && !thread.dead) {
             stepper.turns.throttle().callFailed(thread.state);
+        }
+    }
+
+    /** Shows the throttle the bytes that the running thread sends to the host with the number {@code peer}, if it watches messages. */
+    void sent(Nodes nodes, int peer, byte[] bytes, int offset, int length) {
+        SimThread thread = stepper.turns.throttle().watchesMessages() ? threads.running() : null;
+        if (thread != null && thread.isObserved() && !thread.dead && peer >= 0 && length > 0) {
+            stepper.turns.throttle().sent(thread.state, nodes.hosts().get(peer).name(),
+                    Arrays.copyOfRange(bytes, offset, offset + length));
         }
     }
 

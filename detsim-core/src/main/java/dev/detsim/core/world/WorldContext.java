@@ -328,6 +328,11 @@ final class WorldContext implements DriverContext {
     }
 
     @Override
+    public void sent(int peer, byte[] bytes, int offset, int length) {
+        points.sent(nodes, peer, bytes, offset, length);
+    }
+
+    @Override
     public void effective(String fault) {
         log.count("effective." + fault, 1);
     }

@@ -102,6 +102,7 @@ public final class Link {
 
     /** Sends a datagram: {@code arrival} gets it when it arrives, perhaps never, perhaps twice. */
     public void send(long now, byte[] bytes, Arrival arrival) {
+        noteSent(bytes, 0, bytes.length);
         send(now, bytes.length, null, at -> arrival.arrive(at, bytes));
     }
 
@@ -238,6 +239,11 @@ public final class Link {
     /** Reports bytes that a thread of the host where the link begins writes. */
     public void noteWritten(byte[] bytes, int offset, int length) {
         tap.written(to, bytes, offset, length);
+    }
+
+    /** Reports a datagram, or a write to a connection, in every run. */
+    public void noteSent(byte[] bytes, int offset, int length) {
+        tap.sent(to, bytes, offset, length);
     }
 
     private static int numberOf(@Nullable HostStack host) {

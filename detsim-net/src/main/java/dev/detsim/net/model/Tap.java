@@ -68,6 +68,11 @@ public interface Tap {
         // only reports want to know
     }
 
+    /** Reports a datagram, or a write to a connection, in every run. */
+    default void sent(int peer, byte[] bytes, int offset, int length) {
+        // only the throttle wants to know
+    }
+
     /** Returns the observer of a new connection's side effects; null unless the run compares them. */
     default EffectProtocols.@Nullable Connection effectsOf(HostStack server) {
         return null;
