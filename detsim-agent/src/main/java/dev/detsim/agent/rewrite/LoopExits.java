@@ -22,6 +22,9 @@ import org.objectweb.asm.tree.VarInsnNode;
  * Decides from the exit conditions of a loop whether it polls: whether only another thread or the clock can end it. A loop does not poll if
  * any exit depends on something that the loop changes, such as a counter or an iterator. The analysis sees one method and its direct callees. If in doubt, it
  * answers no, which costs CPU time but cannot make a timeout expire.
+ *
+ * <p>A <em>retry loop</em> meets a weaker rule: it may also make {@link IdempotentCalls} on the objects that it tests, and wait for replies in a
+ * queue. That alone does not make time pass faster.
  */
 final class LoopExits {
     private final Loop loop;
@@ -31,6 +34,7 @@ final class LoopExits {
     private final Set<MethodInsnNode> queries = new HashSet<>();
     /** The fields that the exit conditions read. */
     private final List<FieldInsnNode> flags = new ArrayList<>();
+    private boolean allowsRetries;
     private boolean observes;
     private boolean endsItself;
 
@@ -40,14 +44,34 @@ final class LoopExits {
     }
 
     static boolean polls(Loop loop, PollingLoops.Members members) {
+        return new LoopExits(loop, members).dependsOnOthers();
+    }
+
+    /** Returns whether a loop that does not poll is a retry loop. */
+    static boolean retries(Loop loop, PollingLoops.Members members) {
         var exits = new LoopExits(loop, members);
+        exits.allowsRetries = true;
+        exits.observes = loop.body().stream()
+                .anyMatch(instruction -> instruction instanceof MethodInsnNode call && exits.isRetry(call));
+        return exits.observes && exits.dependsOnOthers();
+    }
+
+    private boolean dependsOnOthers() {
         for (var jump : loop.jumps()) {
-            if (jump.getOpcode() != Opcodes.GOTO && !exits.endsItself) {
-                exits.examine(jump);
+            if (jump.getOpcode() != Opcodes.GOTO && !endsItself) {
+                examine(jump);
             }
         }
-        return !exits.endsItself && !exits.leavesBySwitch() && (exits.observes || exits.spins() || exits.hasNoExit())
-                && !exits.usesQueriedObject() && exits.flags.stream().noneMatch(exits::isSetByCallee);
+        return !endsItself && !leavesBySwitch() && (observes || spins() || hasNoExit()) && !usesQueriedObject()
+                && flags.stream().noneMatch(this::isSetByCallee);
+    }
+
+    private boolean isRetry(MethodInsnNode call) {
+        return allowsRetries && (IdempotentCalls.include(call, loop) || awaitsReply(call));
+    }
+
+    private boolean awaitsReply(MethodInsnNode call) {
+        return allowsRetries && call.name.equals("take") && call.owner.startsWith("java/util/concurrent/");
     }
 
     /** The loop {@code while (!job.finished) job.step()} ends itself if {@code step} sets the flag when, say, its counter reaches a limit. */
@@ -141,7 +165,8 @@ final class LoopExits {
                     observes |= (members.modifiers(field) & Opcodes.ACC_VOLATILE) != 0;
                 }
                 case MethodInsnNode call when !call.name.contains("$") -> {
-                    endsItself |= !awaitsSuccess && !isQuery(call);
+                    endsItself |= !awaitsSuccess && !isQuery(call) && !isRetry(call)
+                            && !(allowsRetries && call.name.equals("equals"));
                     observes = true;
                     queries.add(call);
                 }
@@ -199,7 +224,8 @@ final class LoopExits {
     private boolean usesQueriedObject() {
         return loop.body().stream().anyMatch(instruction -> instruction instanceof MethodInsnNode call
                 && call.getOpcode() != Opcodes.INVOKESTATIC && !queries.contains(call) && !isQuery(call)
-                && queries.stream().anyMatch(query -> query.owner.equals(call.owner)));
+                && !isRetry(call)
+                && queries.stream().anyMatch(query -> query.owner.equals(call.owner) && !awaitsReply(query)));
     }
 
     private boolean spins() {

@@ -2,6 +2,7 @@ package dev.detsim.agent.rewrite;
 
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.AbstractInsnNode;
@@ -14,9 +15,11 @@ import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
-/** Inserts the hooks that count the iterations of {@linkplain LoopExits polling loops}, so that virtual time can pass faster in them. */
+/** Inserts the hooks that count the iterations of {@linkplain LoopExits polling and retry loops}, so that virtual time can pass faster in them. */
 public final class PollingLoops {
     static final String HOOKS = "java/lang/DetsimPollingLoops";
+    /** The bit of an ID by which {@code DetsimRetries} recognizes an idempotent loop. */
+    static final int IDEMPOTENT = 2;
 
     private final InsnList code;
     private final String hookSuffix;
@@ -48,23 +51,38 @@ public final class PollingLoops {
 
     private static boolean insert(String owner, MethodNode method, Members members, String hookSuffix) {
         // A stack map frame can refer to a NEW by the label before it, so nothing may come between the two.
-        List<Loop> loops = Loop.allOf(method.instructions).stream()
-                .filter(loop -> firstInstruction(loop.head()).getOpcode() != Opcodes.NEW)
-                .filter(loop -> LoopExits.polls(loop, members)).toList();
+        List<Loop> all = Loop.allOf(method.instructions).stream()
+                .filter(loop -> firstInstruction(loop.head()).getOpcode() != Opcodes.NEW).toList();
+        List<Loop> polling = all.stream().filter(loop -> LoopExits.polls(loop, members)).toList();
+        // Shared libraries have no scheduling points, at which their retries could be counted.
+        List<Loop> loops = all.stream()
+                .filter(loop -> polling.contains(loop) || (hookSuffix.isEmpty() && LoopExits.retries(loop, members)))
+                .toList();
         var inserter = new PollingLoops(method.instructions, hookSuffix);
         var exits = loops.stream().map(loop -> loop.jumps().stream().filter(loop::isLeftBy).toList()).toList();
+        int[] ids = IntStream.range(0, loops.size()).map(i -> id(owner, method, i, loops.get(i))).toArray();
         for (int i = 0; i < loops.size(); i++) {
-            inserter.countIterations(loops.get(i), id(owner, method, i));
+            if (polling.contains(loops.get(i))) {
+                inserter.countIterations(loops.get(i), ids[i]);
+            } else {
+                inserter.countRetries(loops.get(i), ids[i]);
+            }
         }
         // An exit of one loop can be a jump back in another, which has a new target now.
         for (int i = 0; i < loops.size(); i++) {
-            inserter.markExits(loops.get(i), exits.get(i), id(owner, method, i));
+            inserter.markExits(loops.get(i), exits.get(i), ids[i]);
         }
         return !loops.isEmpty();
     }
 
-    private static int id(String owner, MethodNode method, int index) {
-        return (owner + method.name + method.desc + index).hashCode() | 1;
+    private static int id(String owner, MethodNode method, int index, Loop loop) {
+        return (owner + method.name + method.desc + index).hashCode() << 2
+                | (IdempotentCalls.areAllEffectsOf(loop) ? IDEMPOTENT : 0) | 1;
+    }
+
+    private void countRetries(Loop loop, int id) {
+        loop.jumps().stream().filter(jump -> jump.label == loop.head())
+                .forEach(jump -> code.insertBefore(jump, hook("retries", id)));
     }
 
     /** Redirects the jumps back to a call of the hook, which the first entry skips. */

@@ -9,10 +9,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.Lock;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Named;
@@ -22,6 +25,7 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 
@@ -223,6 +227,31 @@ class PollingLoopsTest {
             }
         }
 
+        void countsWithCompareAndSet(AtomicLong count) {
+            for (long seen; (seen = count.get()) < 1_000;) {
+                count.compareAndSet(seen, seen + 1);
+            }
+        }
+
+        void popsAStack(AtomicReference<int[][]> top, int[][][] below) {
+            for (int[][] node; (node = top.get()) != null;) {
+                top.set(below[node.length]);
+            }
+        }
+
+        void fillsAQueue(BlockingQueue<String> queue) throws InterruptedException {
+            while (queue.size() < 1_000) {
+                queue.put("item");
+                Thread.onSpinWait();
+            }
+        }
+
+        void passesOnACounter(BlockingQueue<Integer> in, BlockingQueue<Integer> out) throws InterruptedException {
+            for (int count; (count = in.take()) < 1_000;) {
+                out.put(count + 1);
+            }
+        }
+
         void writesItsOwnField() {
             while (position < 1_000) {
                 position = 2 * position + 1;
@@ -245,6 +274,58 @@ class PollingLoopsTest {
                 }
             }
         }
+    }
+
+    /** Retry loops that do not poll. The names of the idempotent ones say so. */
+    @SuppressWarnings("unused")
+    private static final class Retrying {
+        private boolean plain;
+
+        void idempotentTestAndSet(AtomicBoolean lock) {
+            while (lock.getAndSet(true)) {
+                Thread.onSpinWait();
+            }
+        }
+
+        void idempotentExchange(AtomicLong owner, long own) {
+            while (owner.compareAndExchange(0, own) != 0) {
+                Thread.onSpinWait();
+            }
+        }
+
+        void idempotentLocks(Lock first, Lock second) {
+            for (first.lock(); !second.tryLock(); first.lock()) {
+                first.unlock();
+            }
+        }
+
+        void idempotentCheckUnderALock(Lock lock) {
+            for (lock.lock(); !plain; lock.lock()) {
+                lock.unlock();
+            }
+        }
+
+        void countsItsAttempts(AtomicBoolean lock, AtomicLong attempts) {
+            while (lock.getAndSet(true)) {
+                attempts.incrementAndGet();
+            }
+        }
+
+        void publishesACounter(AtomicBoolean lock, AtomicLong attempts) {
+            for (long count = 0; lock.getAndSet(true); count++) {
+                attempts.set(count);
+            }
+        }
+
+        void asksAgain(BlockingQueue<String> requests, BlockingQueue<String> replies) throws InterruptedException {
+            do {
+                requests.put("request");
+            } while (replies.take().equals("retry"));
+        }
+    }
+
+    static Stream<Named<MethodNode>> retrying() throws IOException {
+        return methods(Retrying.class);
     }
 
     static Stream<Named<MethodNode>> polling() throws IOException {
@@ -288,6 +369,19 @@ class PollingLoopsTest {
         var calls = Stream.of(method.instructions.toArray()).filter(MethodInsnNode.class::isInstance)
                 .map(call -> ((MethodInsnNode) call).name);
         assertThat(calls).containsOnlyOnce("repeats").contains("leaves");
+    }
+
+    @ParameterizedTest
+    @MethodSource("retrying")
+    void aRetryLoopGetsHooksThatTellWhetherItIsIdempotent(MethodNode method) throws IOException {
+        assertThat(PollingLoops.insert("Retrying", method, Members.ofJob())).isTrue();
+
+        var calls = Stream.of(method.instructions.toArray()).filter(MethodInsnNode.class::isInstance)
+                .map(MethodInsnNode.class::cast).toList();
+        assertThat(calls).extracting(call -> call.name).contains("leaves").doesNotContain("repeats");
+        assertThat(calls).filteredOn(call -> call.name.equals("retries")).singleElement()
+                .extracting(call -> ((int) ((LdcInsnNode) call.getPrevious()).cst & PollingLoops.IDEMPOTENT) != 0)
+                .isEqualTo(method.name.startsWith("idempotent"));
     }
 
     @ParameterizedTest
