@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The record that every run has in case it fails and does not repeat: all faults, starts and ends of processes, and for each node what
- * it printed and did last. Most runs pass, so that what nodes do is put into words only when somebody asks.
+ * it printed and did last, apart from its use of the network and the disks. Most runs pass, so that what nodes do is put into words only when somebody asks.
  */
 public final class LastEvents {
     private final List<Numbered> landmarks = new ArrayList<>();

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  *
  * <p>The serial collector has the cheapest barriers. Short sweeps and the first run of a plain suite get only C1,
  * because they end before C2 pays off. Such a JVM also gets the race detector's instrumentation, which costs less in a
- * few seeds than a second JVM. Enabling C2 at run time, other compiler thresholds, and further tuning of inlining or of
+ * few seeds than a second JVM. Enabling C2 at run time, other compiler thresholds, fewer loop optimizations and tuning of
  * the heap bring no gain.
  */
 public final class JvmTuning {
