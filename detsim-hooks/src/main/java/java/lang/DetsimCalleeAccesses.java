@@ -39,7 +39,11 @@ public final class DetsimCalleeAccesses {
             return null;
         }
         DetsimRaceCall outer = thread.call;
-        thread.call = new DetsimRaceCall(place, receiver == null ? null : receiver.getClass(), constructs);
+        thread.call = null;
+        // Only the first run in a JVM initializes a shared class, so the sampler must not count those calls.
+        if (thread.clock == null || thread.world.isInitializing() || races.sampler.recordsCall(thread.clock, place)) {
+            thread.call = new DetsimRaceCall(place, receiver == null ? null : receiver.getClass(), constructs);
+        }
         return outer;
     }
 

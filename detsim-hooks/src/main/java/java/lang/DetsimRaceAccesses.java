@@ -95,6 +95,15 @@ public final class DetsimRaceAccesses {
         }
         DetsimRaceCall call = me.thread.call;
         me.thread.call = null;
+        if (me.thread.world.races.sampler.recordsAccess(me, place)) {
+            record(me, o, memory, key, place, writes, cached);
+        }
+        me.thread.call = call;
+        DetsimStaleReads.substitute(me, o);
+    }
+
+    private static void record(DetsimRaceClock me, Object o, String memory, int key, String place, boolean writes,
+            Object cached) {
         DetsimRaceTable races = me.thread.world.races;
         DetsimShadow shadow = races.memory.of(o);
         DetsimRaceCell cell = races.memory.cell(shadow, key);
@@ -107,8 +116,6 @@ public final class DetsimRaceAccesses {
             races.records(me);
             shadow.add(o, cell, new DetsimRaceAccess(me, place, writes, memory, null), cached);
         }
-        me.thread.call = call;
-        DetsimStaleReads.substitute(me, o);
     }
 
     /**

@@ -9,6 +9,8 @@ final class DetsimRaceCell {
     private DetsimRaceAccess writer;
     /** The latest earlier write that initialized nothing. A read still races with it if {@link #writer} initializes. */
     private DetsimRaceAccess overwritten;
+    /** The latest read since the latest write, or null. Most memory has no other, and so needs no list. */
+    private DetsimRaceAccess reader;
     private Read reads;
     /** What it caches, if all writes were those of a cache. */
     private Object cached;
@@ -20,7 +22,7 @@ final class DetsimRaceCell {
     record Conflict(DetsimRaceAccess first, DetsimRaceAccess second) {
     }
 
-    /** A read since the latest write that happens before none of the later reads. */
+    /** An earlier read since the latest write that happens before none of the later reads. */
     private static final class Read {
         final DetsimRaceAccess access;
         Read next;
@@ -36,8 +38,8 @@ final class DetsimRaceCell {
 
     /** Returns whether the same kind of access is recorded already, and nothing has synchronized since. */
     boolean repeats(DetsimRaceClock by, boolean writes) {
-        return writes ? reads == null && !isCache && writer.isCurrent(by) && !writer.initializes()
-                : reads != null && reads.access.isCurrent(by);
+        return writes ? reader == null && !isCache && writer.isCurrent(by) && !writer.initializes()
+                : reader != null && reader.isCurrent(by);
     }
 
     /** Returns the write of a cache that has had no other write and no race, or null. */
@@ -51,6 +53,7 @@ final class DetsimRaceCell {
         if (access.writes) {
             isCache &= value != null && (cached == null || DetsimValueEquality.areEqual(cached, value));
             cached = isCache ? value : null;
+            reader = null;
             reads = null;
             overwritten = writer == null || writer.initializes() ? overwritten : writer;
             writer = access;
@@ -70,6 +73,9 @@ final class DetsimRaceCell {
         if (overwritten != null && !access.writes && writer.initializes() && overwritten.racesWith(access)) {
             return new Conflict(overwritten, access);
         }
+        if (reader != null && reader.racesWith(access)) {
+            return new Conflict(reader, access);
+        }
         for (Read r = access.writes ? reads : null; r != null; r = r.next) {
             if (r.access.racesWith(access)) {
                 return new Conflict(r.access, access);
@@ -80,15 +86,16 @@ final class DetsimRaceCell {
 
     /** Those that the reader knows of are in order with all who know of the reader. */
     private void remember(DetsimRaceAccess access) {
-        Read mine = new Read(access);
+        Read kept = reader == null || access.clock.known(reader.clock.slot) >= reader.time ? null : new Read(reader);
         for (Read r = reads; r != null;) {
             Read other = r;
             r = r.next;
             if (access.clock.known(other.access.clock.slot) < other.access.time) {
-                other.next = mine.next;
-                mine.next = other;
+                other.next = kept;
+                kept = other;
             }
         }
-        reads = mine;
+        reader = access;
+        reads = kept;
     }
 }

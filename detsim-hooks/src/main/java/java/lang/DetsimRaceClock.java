@@ -11,6 +11,8 @@ final class DetsimRaceClock {
     /** The process: what two processes share belongs to the test, and is no race of the code under test. */
     final Object process;
     final int slot;
+    /** Shared by a thread and its tasks. */
+    final DetsimRaceSampler.Burst burst;
     int time;
     /** The times of the others. The array never changes, as it is handed on. */
     int[] times = NOTHING;
@@ -58,6 +60,7 @@ final class DetsimRaceClock {
         this.thread = thread;
         process = thread.view.statics;
         this.slot = slot;
+        burst = thread.clock == null ? new DetsimRaceSampler.Burst() : thread.clock.burst;
     }
 
     /** Until when it knows what another one did. */

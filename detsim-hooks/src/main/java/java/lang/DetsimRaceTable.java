@@ -27,6 +27,7 @@ final class DetsimRaceTable {
     final DetsimRace.Witness witness;
     /** Random numbers for stale reads, or null if there are none. */
     final LongSupplier draws;
+    final DetsimRaceSampler sampler;
     final DetsimShadowMemory memory = new DetsimShadowMemory();
     final DetsimFieldOffsets offsets = new DetsimFieldOffsets();
 
@@ -52,9 +53,10 @@ final class DetsimRaceTable {
     private int[] floor = DetsimRaceClock.NOTHING;
     private int floors;
 
-    DetsimRaceTable(DetsimRace.Witness witness, LongSupplier draws) {
+    DetsimRaceTable(DetsimRace.Witness witness, LongSupplier draws, boolean isExact) {
         this.witness = witness;
         this.draws = draws;
+        sampler = new DetsimRaceSampler(isExact);
     }
 
     /** Whether a read that could be stale is: one of {@value #STALE_READS}. */

@@ -19,9 +19,13 @@ public final class DetsimRaces {
     private DetsimRaces() {
     }
 
-    /** A world that has not begun will look for races; random numbers are there if some of its reads are to be stale, else null. */
-    public static synchronized void begin(DetsimWorld world, DetsimRace.Witness witness, LongSupplier draws) {
-        world.races = new DetsimRaceTable(witness, draws);
+    /**
+     * A world that has not begun will look for races; random numbers are there if some of its reads are to be stale, else null. Unless it
+     * {@code isExact}, a {@link DetsimRaceSampler} skips accesses in a long run.
+     */
+    public static synchronized void begin(DetsimWorld world, DetsimRace.Witness witness, LongSupplier draws,
+            boolean isExact) {
+        world.races = new DetsimRaceTable(witness, draws, isExact);
         DetsimStaleReads.worlds += draws == null ? 0 : 1;
         DetsimCalleeAccesses.worlds += draws == null ? 1 : 0;
         looking++;
@@ -37,6 +41,11 @@ public final class DetsimRaces {
         }
         DetsimOptimisticRead.abandonAll(world.races);
         return world.races.sharing.words;
+    }
+
+    /** Returns the sampler of a world that looks for races. */
+    public static DetsimRaceSampler sampler(DetsimWorld world) {
+        return world.races.sampler;
     }
 
     /** Such a world is over. */
@@ -82,18 +91,22 @@ public final class DetsimRaces {
         }
     }
 
-    /** A world with stale reads takes all volatile fields of an object for one variable, which allows fewer of them. */
     private static void hand(Object o, int offset, boolean acquires, boolean releases) {
         DetsimRaceClock me = o == null ? null : me();
         if (me != null) {
-            DetsimRaceTable races = me.thread.world.races;
-            int variable = races.draws == null ? offset : DetsimRaceTable.VOLATILES;
-            if (acquires) {
-                races.acquire(me, o, variable);
-            }
-            if (releases) {
-                races.release(me, o, variable);
-            }
+            hand(me, o, offset, acquires, releases);
+        }
+    }
+
+    /** A world with stale reads takes all volatile fields of an object for one variable, which allows fewer of them. */
+    private static void hand(DetsimRaceClock me, Object o, int offset, boolean acquires, boolean releases) {
+        DetsimRaceTable races = me.thread.world.races;
+        int variable = races.draws == null ? offset : DetsimRaceTable.VOLATILES;
+        if (acquires) {
+            races.acquire(me, o, variable);
+        }
+        if (releases) {
+            races.release(me, o, variable);
         }
     }
 
@@ -116,7 +129,7 @@ public final class DetsimRaces {
     private static void field(Object o, String field, int hash, boolean writes) {
         DetsimRaceClock me = o != null && (writes || DetsimHashes.stored(o) != 0) ? me() : null;
         if (me != null) {
-            hand(o, me.thread.world.races.offsets.of(o.getClass(), field, hash), !writes, writes);
+            hand(me, o, me.thread.world.races.offsets.of(o.getClass(), field, hash), !writes, writes);
         }
     }
 

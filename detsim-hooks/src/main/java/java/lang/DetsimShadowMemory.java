@@ -12,12 +12,14 @@ final class DetsimShadowMemory {
     private DetsimShadowTable young = new DetsimShadowTable();
     private DetsimShadowTable old = new DetsimShadowTable();
     private int weight;
+    /** The shadow of the latest access, which is in {@link #young}. Most accesses are to the same object again. */
+    private DetsimShadow latest = new DetsimShadow(this, 0);
     /** The number of hash codes that {@link #ofCallee} has assigned, by the hash code of the class name. */
     private final int[] hashed = new int[COUNTERS];
 
     /** Returns the shadow of an object that checked code accesses. */
     DetsimShadow of(Object o) {
-        return of(o, DetsimHashHooks.identityHash(o));
+        return latest.get() == o ? latest : of(o, DetsimHashHooks.identityHash(o));
     }
 
     /**
@@ -25,6 +27,9 @@ final class DetsimShadowMemory {
      * object without one gets it here.
      */
     DetsimShadow ofCallee(Object o) {
+        if (latest.get() == o) {
+            return latest;
+        }
         if (DetsimHashes.stored(o) == 0 && !DetsimHashes.seedIfShared(o)) {
             int name = DetsimHashes.stored(o.getClass());
             DetsimHashes.give(o, DetsimHashes.positive(((long) name << Integer.SIZE) + ++hashed[name & COUNTERS - 1]));
@@ -44,6 +49,7 @@ final class DetsimShadowMemory {
             }
             young.add(shadow);
         }
+        latest = shadow;
         return shadow;
     }
 

@@ -11,10 +11,11 @@ final class DetsimShadowTable {
         return size;
     }
 
+    /** Compares with {@code get}, because {@code refersTo} is a native call in code that C1 has compiled. */
     @Nullable
     DetsimShadow find(Object o, int hash) {
         DetsimShadow shadow = slots[hash & slots.length - 1];
-        while (shadow != null && !(shadow.hash == hash && shadow.refersTo(o))) {
+        while (shadow != null && !(shadow.hash == hash && shadow.get() == o)) {
             shadow = shadow.next;
         }
         return shadow;
@@ -25,7 +26,7 @@ final class DetsimShadowTable {
     DetsimShadow remove(Object o, int hash) {
         DetsimShadow previous = null;
         for (DetsimShadow shadow = slots[hash & slots.length - 1]; shadow != null; shadow = shadow.next) {
-            if (shadow.hash == hash && shadow.refersTo(o)) {
+            if (shadow.hash == hash && shadow.get() == o) {
                 if (previous == null) {
                     slots[hash & slots.length - 1] = shadow.next;
                 } else {

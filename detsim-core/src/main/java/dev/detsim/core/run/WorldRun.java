@@ -15,6 +15,7 @@ import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.vm.Unblocker;
 import dev.detsim.core.world.World;
 import dev.detsim.core.world.diagnostics.HeapWatch;
+import dev.detsim.core.world.diagnostics.MemoryDiagnostics;
 import dev.detsim.core.world.diagnostics.Outcome;
 import dev.detsim.core.world.diagnostics.Watchdog;
 import dev.detsim.core.world.diagnostics.WatchedWorld;
@@ -132,6 +133,7 @@ final class WorldRun {
             options.disksTo().ifPresent(directory -> world.drivers.disks().writeTo(Path.of(directory)));
         }
         var counters = new TreeMap<>(end.counters());
+        counters.putAll(MemoryDiagnostics.raceCounters(options, world.hooks()));
         if (cutOff.hasExpired()) {
             counters.put(CounterNames.CUT_OFF, 1L);
         }

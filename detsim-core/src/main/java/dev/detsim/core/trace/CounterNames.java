@@ -59,6 +59,10 @@ public final class CounterNames {
     public static final String AGENT_FAILED = "agent failed";
     /** 1 if the run was ended by its cut-off time, so that it has no result; absent otherwise. */
     public static final String CUT_OFF = "cut off";
+    /** The number of accesses and calls that the race detector has seen; absent if it was off, or reads were stale. */
+    public static final String DETECTOR_VISITS = "race detector visits";
+    /** The number of those that it has recorded. */
+    public static final String DETECTOR_RECORDS = "race detector records";
     /** The number of packets sent. */
     public static final String PACKETS = "segments";
     /** The number of bytes that sockets have received. The objects of a mailbox have no size. */

@@ -40,12 +40,20 @@ class FakeProcesses implements SeedProcesses {
         return Optional.empty();
     }
 
+    /** Returns the number of accesses that the detector sees in a run, of which it records a tenth. */
+    long visits() {
+        return 0;
+    }
+
     private RunResult look(RunOptions options) throws ProcessDied {
         long seed = options.seed();
         var failure = failure(options);
-        var counters = options.cutOff().isPresent() && failure.orElse(null) instanceof StuckError
-                ? Map.of(CounterNames.CUT_OFF, 1L) : Map.<String, Long>of();
-        return new RunResult(seed, failure, 1, 1, 1, Recording.NONE, new TreeMap<>(counters), List.of(), races(seed),
+        var counters = new TreeMap<>(
+                Map.of(CounterNames.DETECTOR_VISITS, visits(), CounterNames.DETECTOR_RECORDS, visits() / 10));
+        if (options.cutOff().isPresent() && failure.orElse(null) instanceof StuckError) {
+            counters.put(CounterNames.CUT_OFF, 1L);
+        }
+        return new RunResult(seed, failure, 1, 1, 1, Recording.NONE, counters, List.of(), races(seed),
                 Map.of(), List.of());
     }
 

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,6 +111,41 @@ class RaceSearchTest {
         bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim")).testEvents()
                 .assertStatistics(all -> all.failed(failed));
         assertThat(bench.err().contains("fails only in the detector's JVM")).isEqualTo(failed == 0);
+    }
+
+    /** Seed 1 ends only after seed 3 has started, for which seed 2 must have ended beside it. */
+    @Test
+    void seedsRunInParallelAndAreReportedInTheirOrder() {
+        bench.parameters.putAll(Map.of("detsim.races", "fail", "detsim.parallel", "2"));
+        var thirdHasStarted = new CompletableFuture<Boolean>();
+        bench.jvms = new FakeProcesses(bench) {
+            @Override
+            List<Race> races(long seed) {
+                if (seed == 3) {
+                    thirdHasStarted.complete(true);
+                } else if (seed == 1) {
+                    assertThat(thirdHasStarted).succeedsWithin(Duration.ofMinutes(1));
+                }
+                return seed == 0 ? List.of() : List.of(race(seed));
+            }
+        };
+        var failed = bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim")).testEvents().failed();
+        assertThat(failed.stream().map(event -> event.getRequiredPayload(TestExecutionResult.class))).singleElement()
+                .asString().contains("com.example.Hits.count (seed 1)");
+    }
+
+    @Test
+    void aSlowCheckShowsItsProgress() {
+        bench.parameters.put("detsim.progress", "10s");
+        bench.jvms = new FakeProcesses(bench) {
+            @Override
+            List<Race> races(long seed) {
+                bench.clocks.advance(Duration.ofSeconds(11));
+                return List.of();
+            }
+        };
+        bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim"));
+        assertThat(bench.err()).contains("detsim: Samples$Outcomes.passes: race detection: 1 of 2 seeds");
     }
 
     private Events run() {

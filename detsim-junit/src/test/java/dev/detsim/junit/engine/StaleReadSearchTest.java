@@ -9,10 +9,9 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules.Mode;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.tests.junit.Samples;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.testkit.engine.Events;
 import org.opentest4j.TestAbortedException;
@@ -22,9 +21,9 @@ class StaleReadSearchTest {
     private static final Race.Access WRITE = new Race.Access("test/a", "com.example.Hits.hit(Hits.java:7)", true);
 
     private final Bench bench = new Bench();
-    private final List<Long> staleSeeds = new ArrayList<>();
+    private final List<Long> staleSeeds = new CopyOnWriteArrayList<>();
     private List<Race> races = List.of(new Race(0, "com.example.Hits.count", WRITE, WRITE));
-    private Duration cpuPerSeed = Duration.ZERO;
+    private long visitsPerSeed;
     private Throwable thrown = new AssertionError("lost hit");
 
     /** Decides whether a run fails. */
@@ -56,9 +55,22 @@ class StaleReadSearchTest {
     }
 
     @Test
-    void slowSeedsEndTheSearchEarly() {
-        cpuPerSeed = Duration.ofSeconds(2);
+    void longSeedsEndTheSearchEarly() {
+        visitsPerSeed = 3_000_000;
         assertThat(output((_, _) -> false)).contains("Stale reads caused no failure in 3 seeds");
+    }
+
+    @Test
+    void seedsThatExceedTheBudgetGetAHint() {
+        visitsPerSeed = 30_000_000;
+        assertThat(output((_, _) -> false)).contains("1 data race", "To see whether stale reads can fail this test");
+        assertThat(staleSeeds).isEmpty();
+    }
+
+    @Test
+    void severalCoresNameTheFirstSeedThatFails() {
+        bench.parameters.put("detsim.parallel", "4");
+        assertThat(output((seed, isStale) -> isStale && seed >= 30)).contains("Seed 30 fails only with stale reads");
     }
 
     @Test
@@ -105,12 +117,16 @@ class StaleReadSearchTest {
             }
 
             @Override
+            long visits() {
+                return visitsPerSeed;
+            }
+
+            @Override
             Optional<Throwable> failure(RunOptions options) throws ProcessDied {
                 boolean isStale = options.races().mode() == Mode.STALE;
                 if (isStale) {
                     staleSeeds.add(options.seed());
                 }
-                cpuNanos += cpuPerSeed.toNanos();
                 return outcome.fails(options.seed(), isStale) ? Optional.of(thrown) : Optional.empty();
             }
         };

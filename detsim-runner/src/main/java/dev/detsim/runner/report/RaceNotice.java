@@ -39,6 +39,11 @@ public final class RaceNotice {
                 .formatted(Figures.count(tried, "seed"));
     }
 
+    /** Returns the line about a test whose seeds are too long for a search with stale reads. */
+    public static String staleReadsNotTried() {
+        return "  To see whether stale reads can fail this test, set detsim.races=stale";
+    }
+
     /** Returns the line about a seed that had no result in the search for a failure with stale reads. */
     public static String undecided(long seed, String reason) {
         return "  The search with stale reads stopped at seed %d: %s".formatted(seed, reason);

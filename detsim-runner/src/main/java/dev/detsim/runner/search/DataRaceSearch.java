@@ -15,6 +15,7 @@ import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.report.Failure;
+import dev.detsim.runner.report.Figures;
 import dev.detsim.runner.report.RaceNotice;
 import dev.detsim.runner.sweep.DataRaceError;
 import dev.detsim.runner.sweep.TimeShare;
@@ -23,8 +24,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.opentest4j.AssertionFailedError;
 
 /** Repeats some seeds with the race detector, in another JVM unless this one has its instrumentation. If races fail the test, it also fails when the detector cannot run. */
@@ -38,18 +39,17 @@ public final class DataRaceSearch implements Search {
 
     private final SeedSearch seeds;
     private final boolean isRequested;
+    private final RaceBudget budget = new RaceBudget();
     private final RaceSeeds choice;
+    /** What has kept the detector from running a seed. */
+    private Optional<String> obstacle = Optional.empty();
 
     /** Creates the check of a sweep. It {@code isRequested} if races fail the test. */
     public DataRaceSearch(SeedSearch seeds, boolean isRequested) {
         this.seeds = seeds;
         this.isRequested = isRequested;
-        choice = new RaceSeeds(isRequested);
-        seeds.observe(run -> {
-            if (run.passed()) {
-                choice.addSwept(run.seed(), run.recording().folds().outline()::switches);
-            }
-        });
+        choice = new RaceSeeds(isRequested, budget);
+        seeds.observe(run -> choice.addSwept(run, () -> run.recording().folds().outline().switches()));
     }
 
     @Override
@@ -85,14 +85,22 @@ public final class DataRaceSearch implements Search {
         try {
             return runs.trial().subject().whyNotForkable().filter(_ -> !isHere).or(() -> search(runs, sweep))
                     .map(why -> didNotRun(why, runs))
-                    .orElseGet(runs::coverage);
+                    .orElseGet(() -> runs.coverage().leavingOut(leftOut()));
         } catch (RuntimeException e) {
             return endedBy(e, runs);
         }
     }
 
-    private Coverage didNotRun(String obstacle, Runs runs) {
-        String text = "data race detection did not run: " + obstacle;
+    private Stream<String> leftOut() {
+        var accesses = Stream.of("repeated accesses: the detector recorded %d%% of all. To record all, set detsim.races=fail"
+                .formatted(budget.recordedPercent())).filter(_ -> budget.recordedPercent() < 100);
+        var others = Stream.of("further seeds, which cost too much for this sweep. To check more, set detsim.races=fail")
+                .filter(_ -> choice.isCutShort());
+        return Stream.concat(accesses, others);
+    }
+
+    private Coverage didNotRun(String why, Runs runs) {
+        String text = "data race detection did not run: " + why;
         if (isRequested) {
             runs.record().fail(new AssertionFailedError(text));
         }
@@ -123,13 +131,18 @@ public final class DataRaceSearch implements Search {
             return Optional.of(String.valueOf(noJvm.getMessage()));
         }
         try (var jvm = started) {
-            var obstacle = detect(runs, trial, jvm);
+            var detector = new DetectorRuns(trial, jvm);
+            detect(runs, trial, detector);
             RaceNotice.of(trial.subject().spoken(), runs.record().findings().races()).filter(_ -> !isRequested)
                     .ifPresent(trial::print);
+            if (Thread.currentThread().isInterrupted() && runs.isOver()) {
+                return obstacle;
+            }
             // Only the reads of fields can be stale.
             if (obstacle.isEmpty() && runs.record().findings().races().stream().anyMatch(Races::isOfField)
                     && !trial.isSingleSeed()) {
-                new StaleReadSearch(runs, trial, jvm, Duration.ofNanos(nanosPerSeed)).run()
+                new StaleReadSearch(runs, trial, detector, Duration.ofNanos(nanosPerSeed))
+                        .run(Math.max(isRequested ? 1 : 0, budget.staleSeeds()))
                         .ifPresent(isRequested && runs.hasFailed() ? runs.record()::addEffectOfRaces : trial::print);
             }
             return obstacle;
@@ -139,26 +152,43 @@ public final class DataRaceSearch implements Search {
     }
 
     /** A seed that ends in a failed assumption may not have reached the threads, so one that each test has passed comes first. */
-    private Optional<String> detect(Runs runs, Trial trial, SeedProcess jvm) throws ProcessDied {
+    private void detect(Runs runs, Trial trial, DetectorRuns detector) throws ProcessDied {
         var planned = trial.plan().seeds();
         var passing = runs.record().evidence().values().stream().flatMapToLong(test -> test.passingSeed().stream());
-        var first = LongStream.concat(passing, LongStream.of(planned.at(0))).distinct().iterator();
-        while (true) {
-            boolean isOptional = !first.hasNext() && !choice.isBelowMinimum(planned.count());
-            OptionalLong seed = first.hasNext() ? OptionalLong.of(first.nextLong()) : choice.next(planned.count());
-            if (seed.isEmpty() || (isOptional && (runs.hasFailed() || runs.isOver()))) {
-                return Optional.empty();
-            }
-            var options = trial.plan().options(seed.getAsLong()).shown(Printing.NOTHING).racing(trial.races());
-            var run = jvm.run(trial.subject(), options);
-            choice.addExamined(run.seed(), run.recording().evidence().sharing());
-            run.races().forEach(runs.record().findings()::add);
-            var outcome = runs.classify(options, run);
-            if (outcome.hasFailed() && !(outcome.run().failure().orElse(null) instanceof DataRaceError)) {
-                return repeatAsUsual(runs, trial, options, outcome.run());
-            }
-            runs.addSeed(options, run);
+        var first = LongStream.concat(passing, LongStream.of(planned.at(0))).distinct().boxed().toList();
+        var round = first.size() == 1 ? List.of(choice.insteadOf(first.getFirst())) : first;
+        int required = round.size();
+        while (!round.isEmpty() && examine(runs, trial, detector, round, required)) {
+            round = choice.next(planned.count());
+            required = choice.belowMinimum(planned.count());
         }
+    }
+
+    /** Runs some seeds, and returns whether the search continues. The {@code required} first ones run even after a race or the deadline. */
+    private boolean examine(Runs runs, Trial trial, DetectorRuns detector, List<Long> round, int required)
+            throws ProcessDied {
+        int before = choice.examined();
+        var options = round.stream()
+                .map(seed -> trial.plan().options(seed).shown(Printing.NOTHING).racing(trial.races())).toList();
+        return detector.runAll(options, index -> index < required || !(runs.hasFailed() || runs.isOver()),
+                (own, run) -> add(runs, trial, own, run)
+                        && (!runs.hasFailed() || choice.examined() - before < required
+                                || choice.belowMinimum(trial.plan().seeds().count()) > 0),
+                () -> "race detection: %d of %s".formatted(choice.examined(),
+                        Figures.count(before + round.size(), "seed")));
+    }
+
+    /** Records a run of the detector. Returns false if it has failed, and not for a race. */
+    private boolean add(Runs runs, Trial trial, RunOptions options, RunResult run) {
+        choice.addExamined(run, run.recording().evidence().sharing());
+        run.races().forEach(runs.record().findings()::add);
+        var outcome = runs.classify(options, run);
+        if (outcome.hasFailed() && !(outcome.run().failure().orElse(null) instanceof DataRaceError)) {
+            obstacle = repeatAsUsual(runs, trial, options, outcome.run());
+            return false;
+        }
+        runs.addSeed(options, run);
+        return true;
     }
 
     /** The test has not asked for the detector's JVM, which is slower, lacks the state of the usual one, and computes some caches twice. */

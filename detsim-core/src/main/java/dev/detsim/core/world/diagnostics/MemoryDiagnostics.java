@@ -4,24 +4,29 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.race.Races;
 import dev.detsim.core.random.Draws;
+import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.RecomputedCache;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.Watch;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 
 /** The switches for the diagnostics that observe memory accesses. Call them before the world starts. */
 public final class MemoryDiagnostics {
     private MemoryDiagnostics() {
     }
 
-    /** Collects the world's data races if the options ask for it. This only works in a JVM whose classes report their accesses. */
+    /**
+     * Collects the world's data races if the options ask for it. This only works in a JVM whose classes report their accesses.
+     * Long runs are sampled only if races cannot fail them.
+     */
     public static void detectRaces(RunOptions options, DetsimWorld world, Races races) {
         RaceRules.Mode mode = options.races().mode();
         if (mode != RaceRules.Mode.OFF) {
             Draws draws = new Draws(options.plan().key(), "stale reads");
             DetsimRaces.begin(world, race -> races.add(FoundRace.of(options.seed(), race)),
-                    mode == RaceRules.Mode.STALE ? draws::next : null);
+                    mode == RaceRules.Mode.STALE ? draws::next : null, options.races().canFailARun());
         }
     }
 
@@ -29,6 +34,15 @@ public final class MemoryDiagnostics {
     public static List<Integer> finishRaces(DetsimWorld world) {
         long[] bits = DetsimRaces.finish(world);
         return bits.length == 0 ? List.of() : BitSet.valueOf(bits).stream().boxed().toList();
+    }
+
+    /** Returns the counters of the race detector's work. */
+    public static Map<String, Long> raceCounters(RunOptions options, DetsimWorld world) {
+        return switch (options.races().mode()) {
+            case OFF, STALE -> Map.of();
+            case NOTICE, FAIL -> Map.of(CounterNames.DETECTOR_VISITS, DetsimRaces.sampler(world).visits(),
+                    CounterNames.DETECTOR_RECORDS, DetsimRaces.sampler(world).recorded());
+        };
     }
 
     /** Returns the caches that the detector has let a second thread compute, unless their races are ignored. */

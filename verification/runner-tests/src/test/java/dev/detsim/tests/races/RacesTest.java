@@ -67,7 +67,7 @@ class RacesTest {
                         selectClass(OrderOfTasks.class), selectClass(OrderOfLocks.class),
                         selectClass(HarmlessRaces.class), selectClass(ConcurrentIdioms.class),
                         selectClass(LazyCaches.class), selectClass(UnpromisedOrder.class),
-                        selectClass(RaceOracle.class))
+                        selectClass(RaceOracle.class), selectClass(LongRuns.class))
                 .build();
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(programs, listener);
