@@ -9,12 +9,14 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules.Mode;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.tests.junit.Samples;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.platform.engine.TestExecutionResult;
@@ -146,6 +148,21 @@ class RaceSearchTest {
         };
         bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim"));
         assertThat(bench.err()).contains("detsim: Samples$Outcomes.passes: race detection: 1 of 2 seeds");
+    }
+
+    @Test
+    void theReportSaysWhatALongSeedHasLeftOut(@TempDir Path directory) {
+        var report = directory.resolve("report.json");
+        bench.parameters.put("detsim.report", report.toString());
+        bench.jvms = new FakeProcesses(bench) {
+            @Override
+            long visits() {
+                return 30_000_000;
+            }
+        };
+        bench.run(selectMethod(Samples.Outcomes.class, "passes", "dev.detsim.Sim"));
+        assertThat(report).content().containsPattern("\"races\",\\s*\"status\": \"complete\",\\s*\"runs\": 1,")
+                .contains("the detector recorded 10% of all", "further seeds, which cost too much");
     }
 
     private Events run() {

@@ -10,14 +10,17 @@ import dev.detsim.core.trace.CounterNames;
  * <p>The weights of the sweep are those of the cheapest programs in a warm JVM, and the weights of the detector are those of usual ones. The
  * check is charged for a JVM even if it needs none, because that depends on earlier builds.
  *
- * <p>A fifth of a short sweep does not even pay for the JVM. The check then still gets one seed, and {@link #MINIMUM} for all seeds together.
+ * <p>A fifth of a short sweep does not even pay for the JVM. The check then still gets one whole seed, because many races are in
+ * recovery or shutdown. It also gets further seeds that cost little beside the JVM, so that a small test loses none.
  */
 final class RaceBudget {
     private static final int SHARE_DIVISOR = 5;
     /** The work of starting the detector's JVM, and of loading and compiling the program's classes there. */
     private static final long JVM = 8_000_000_000L;
-    /** The work that the seeds always get. It covers all seeds of a test with a few thousand steps. */
+    /** The work that costs little beside the JVM. */
     private static final long MINIMUM = 3_000_000_000L;
+    /** The total {@linkplain #sizeOf size} of such seeds. It is lower, because a step in a library can do much work that is not counted. */
+    private static final long MINIMUM_SIZE = 600_000_000L;
     private static final Weights SWEEP = new Weights(1_500, 6_000, 3);
     private static final Weights DETECTOR = new Weights(15_000, 40_000, 200);
     /** The further work of a visit that the detector records. */
@@ -62,11 +65,6 @@ final class RaceBudget {
         records += count(run, CounterNames.DETECTOR_RECORDS);
     }
 
-    /** Returns the mean {@linkplain #sizeOf size} of the sweep's seeds. */
-    long meanSize() {
-        return sweptSize / Math.max(1, swept);
-    }
-
     /** Returns the detector's expected work for a seed of this size. Until it has counted the accesses of a run, they double the work. */
     long estimate(long size) {
         return size + (examined == 0 ? size : memoryWork() / examined);
@@ -79,10 +77,12 @@ final class RaceBudget {
     /** Returns the work that is left, which may be negative. */
     long remaining() {
         long sweep = sweptWork + SWEEP.visit * swept * (visits / Math.max(1, examined));
-        return Math.max(MINIMUM, sweep / SHARE_DIVISOR - JVM) - examinedSize - memoryWork();
+        long meanSize = Math.max(DETECTOR.step, sweptSize / Math.max(1, swept));
+        long minimum = Math.min(MINIMUM, MINIMUM_SIZE / meanSize * estimate(meanSize));
+        return Math.max(minimum, sweep / SHARE_DIVISOR - JVM) - examinedSize - memoryWork();
     }
 
-    /** Returns the number of seeds that may run with stale reads, if they are like those that the detector has run. They have a minimum of their own. */
+    /** Returns the number of seeds that may run with stale reads, if they are like those that the detector has run. They get the minimum again. */
     long staleSeeds() {
         return Math.max(MINIMUM, remaining()) * examined / Math.max(1, examinedSize + memoryWork());
     }

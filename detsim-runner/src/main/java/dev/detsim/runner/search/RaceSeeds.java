@@ -20,7 +20,7 @@ final class RaceSeeds {
     private static final int CANDIDATES = 200;
     /** Nearly all races show in any run, so only a sweep of at least this many seeds gets a second one. */
     private static final int MANY_SEEDS = 20;
-    /** From this number of seeds, an unusually long first seed is replaced. */
+    /** From this number of seeds, a first seed that exceeds the budget is replaced. */
     private static final int LONG_SWEEP = 100;
     /** However cheap they are, the detector gets only one seed for each so many of the sweep. */
     private static final int SWEPT_PER_SEED = 14;
@@ -80,14 +80,14 @@ final class RaceSeeds {
         return !isRequested && planned < SWEPT_PER_SEED;
     }
 
-    /** Returns the seed to start with: this one, unless it exceeds both the budget and the average of a long sweep. */
+    /** Returns the seed to start with: this one, or one of the shortest quarter if it exceeds the budget of a long sweep. */
     long insteadOf(long first) {
         Candidate own = candidates.get(first);
-        if (isRequested || swept < LONG_SWEEP || own == null || own.size <= budget.meanSize()
-                || budget.estimate(own.size) <= budget.remaining()) {
+        if (isRequested || swept < LONG_SWEEP || own == null || budget.estimate(own.size) <= budget.remaining()) {
             return first;
         }
-        return best(switches, other -> other.size <= budget.meanSize()).orElse(own).seed;
+        long quartile = candidates.values().stream().map(Candidate::size).sorted().toList().get(candidates.size() / 4);
+        return own.size <= quartile ? first : best(switches, other -> other.size <= quartile).orElseThrow().seed;
     }
 
     /** Returns as many further seeds as are needed whatever they show, so that they can run at once. There are none if the search is complete. */

@@ -91,6 +91,13 @@ class RaceSeedsTest {
         assertThat(isCutShort).isEqualTo(isLimited);
     }
 
+    @ParameterizedTest
+    @CsvSource({"5000, 8", "10000, 4", "50000, 1"})
+    void aSweepThatCannotPayForTheJvmStillGetsCheapSeeds(long stepsPerSeed, int seeds) {
+        steps = _ -> stepsPerSeed;
+        assertThat(examined(100, false, seed -> List.of((int) seed))).hasSize(seeds);
+    }
+
     @Test
     void aComputationWithFewStepsIsChargedForItsAccesses() {
         visits = 30_000_000;
