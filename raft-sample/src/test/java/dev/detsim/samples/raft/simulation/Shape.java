@@ -35,22 +35,25 @@ record Shape(int servers, Timing timing, Limits limits, int operations, int keys
                 millis(random, List.of(300, 600, 1500)), faults(random));
     }
 
-    /** Rare heartbeats save steps, and one late heartbeat then starts an election. Similar election timeouts make candidates compete. */
+    /**
+     * Rare heartbeats save steps, and one late heartbeat then starts an election. Frequent ones make a candidate repeat its requests. Similar
+     * election timeouts make candidates compete, and a short RPC timeout leaves requests in flight that their sender has given up.
+     */
     private static Timing timing(RandomGenerator random) {
         return oneOf(random, List.of(Timing.DEFAULT, Timing.ofMillis(100, 150, 300, 150),
-                Timing.ofMillis(100, 150, 300, 150), Timing.ofMillis(100, 120, 180, 150),
-                Timing.ofMillis(100, 120, 180, 150), Timing.ofMillis(90, 100, 130, 200)));
+                Timing.ofMillis(100, 120, 180, 150), Timing.ofMillis(40, 100, 130, 200),
+                Timing.ofMillis(50, 120, 180, 60)));
     }
 
     /** Small batches let a follower acknowledge a part of the leader's log, as in Figure 8. */
     private static Limits limits(RandomGenerator random) {
         return new Limits(oneOf(random, List.of(1, 2, 4, Limits.DEFAULT.batchEntries())),
-                oneOf(random, List.of(5, 20, Limits.DEFAULT.snapshotEntries())));
+                oneOf(random, List.of(2, 5, 20, Limits.DEFAULT.snapshotEntries())));
     }
 
     /** Short timeouts cause retries and unknown outcomes. A short backoff reaches a new leader early, but opens many connections. */
     private static ClientTiming clientTiming(RandomGenerator random) {
-        return new ClientTiming(millis(random, List.of(500, 2000)), millis(random, List.of(100, 300)),
+        return new ClientTiming(millis(random, List.of(500, 2000)), millis(random, List.of(40, 100, 300)),
                 millis(random, List.of(20, 80, 80)));
     }
 
