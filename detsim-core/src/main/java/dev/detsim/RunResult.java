@@ -2,6 +2,7 @@ package dev.detsim;
 
 import dev.detsim.core.trace.Moment;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.core.trace.TraceEvent;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +23,16 @@ import java.util.SortedMap;
  * @param races     the data races that it has shown, if it looked for them
  * @param tests     if the body consists of several tests, the verdict on each, in the order in which they ended
  * @param missingServers if it failed, the addresses that it called and at which no node ever listened, sorted
+ * @param status    why it has ended
  */
 public record RunResult(long seed, Optional<Throwable> failure, long steps, long nanos, long hash,
         Recording recording, SortedMap<String, Long> counters, List<Leftover> leftovers,
-        List<Race> races, Map<String, Verdict> tests, List<String> missingServers) {
+        List<Race> races, Map<String, Verdict> tests, List<String> missingServers, RunStatus status) {
     /** A run that has shown no data race. */
     public RunResult(long seed, Optional<Throwable> failure, long steps, long nanos, long hash, Recording recording,
             SortedMap<String, Long> counters, List<Leftover> leftovers, Map<String, Verdict> tests) {
-        this(seed, failure, steps, nanos, hash, recording, counters, leftovers, List.of(), tests, List.of());
+        this(seed, failure, steps, nanos, hash, recording, counters, leftovers, List.of(), tests, List.of(),
+                RunStatus.ENDED);
     }
 
     /**
@@ -60,21 +63,21 @@ public record RunResult(long seed, Optional<Throwable> failure, long steps, long
     /** The same run, as failed by this. */
     public RunResult failedBy(Throwable cause) {
         return new RunResult(seed, Optional.of(cause), steps, nanos, hash, recording, counters, leftovers, races,
-                tests, missingServers);
+                tests, missingServers, status);
     }
 
     /** The same run as one of its tests saw it. */
     public RunResult of(String test) {
         var verdict = Optional.ofNullable(tests.get(test));
         var seen = new RunResult(seed, verdict.map(Verdict::failure).orElse(failure), steps, nanos, hash, recording,
-                counters, leftovers, races, verdict.map(own -> Map.of(test, own)).orElse(Map.of()), missingServers);
+                counters, leftovers, races, verdict.map(own -> Map.of(test, own)).orElse(Map.of()), missingServers, status);
         return verdict.flatMap(Verdict::moment).map(seen::until).orElse(seen);
     }
 
     /** The same run, told up to where a test failed. */
     public RunResult until(Moment failed) {
         return new RunResult(seed, failure, failed.steps(), failed.nanos(), hash,
-                recording.until(failed), counters, leftovers, races, tests, missingServers);
+                recording.until(failed), counters, leftovers, races, tests, missingServers, status);
     }
 
     /** Whether another run of this seed was the same, with the same verdicts. */

@@ -11,7 +11,7 @@ import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.secret.Secrets;
-import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.core.vm.Unblocker;
 import dev.detsim.core.world.World;
 import dev.detsim.core.world.diagnostics.HeapWatch;
@@ -135,17 +135,10 @@ final class WorldRun {
         }
         var counters = new TreeMap<>(end.counters());
         counters.putAll(MemoryDiagnostics.raceCounters(options, world.hooks()));
-        if (cutOff.hasExpired()) {
-            counters.put(CounterNames.CUT_OFF, 1L);
-        }
-        if (polling.hasExpired()) {
-            counters.put(CounterNames.POLLED_TOO_LONG, 1L);
-        }
         missedClasses.check();
         Throwable broken = JvmSetup.broken();
-        if (broken != null) {
-            counters.put(CounterNames.AGENT_FAILED, 1L);
-        }
+        RunStatus status = broken != null ? RunStatus.AGENT_FAILED : cutOff.hasExpired() ? RunStatus.CUT_OFF
+                : polling.hasExpired() ? RunStatus.POLLED_TOO_LONG : RunStatus.ENDED;
         Throwable failure = world.resources.close(failure(broken, stuck));
         options.printing().file().ifPresent(file -> world.appendOutputTo(Path.of(file)));
         List<Leftover> leftovers = ended ? world.leftovers() : List.of(stuck.running);
@@ -157,7 +150,7 @@ final class WorldRun {
         }
         RunResult seen = new RunResult(options.seed(), Optional.ofNullable(failure), end.steps(), end.nanos(),
                 end.hash(), world.recording(), counters, leftovers, world.races.found(),
-                world.tests.verdicts(failure), missingServers(failure));
+                world.tests.verdicts(failure), missingServers(failure), status);
         RunResult whole = world.handling.map(own -> own.judged(seen)).orElse(seen);
         asRun.ifPresent(plan -> write(options.planFile().orElseThrow(), PlanText.of(plan, whole)));
         var likelyBugs = whole.recording().symptoms().likelyBugs();

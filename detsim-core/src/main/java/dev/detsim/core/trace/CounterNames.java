@@ -27,8 +27,6 @@ public final class CounterNames {
     public static final String LEFT_OUT = "left out: ";
     /** Prefix of the ID of a test that has failed with the garbage collector, and has a reference to something that its world may keep. */
     public static final String HELD_REFERENT = "reference to a thread or class loader in ";
-    /** The watchdog has ended the run, because its threads had polled for longer than its options allow. */
-    public static final String POLLED_TOO_LONG = "polled for too long";
     /** A condition of the test framework has disabled the test in this run. */
     public static final String DISABLED = "disabled by a condition";
     /** Prefix of the number of times that {@code Detsim.buggify()} returned true at a source location. */
@@ -55,10 +53,6 @@ public final class CounterNames {
     public static final String WORKLOAD_THROWS = "workload throws: ";
     /** Prefix of the recursive method of the run's latest stack overflow. */
     public static final String STACK_OVERFLOW = "stack overflow in ";
-    /** 1 if the agent has failed to instrument a class, so that the run's own result is unknown; absent otherwise. */
-    public static final String AGENT_FAILED = "agent failed";
-    /** 1 if the run was ended by its cut-off time, so that it has no result; absent otherwise. */
-    public static final String CUT_OFF = "cut off";
     /** The number of accesses and calls that the race detector has seen; absent if it was off, or reads were stale. */
     public static final String DETECTOR_VISITS = "race detector visits";
     /** The number of those that it has recorded. */

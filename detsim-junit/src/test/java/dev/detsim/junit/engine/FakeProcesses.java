@@ -6,6 +6,7 @@ import dev.detsim.StuckError;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
@@ -50,11 +51,9 @@ class FakeProcesses implements SeedProcesses {
         var failure = failure(options);
         var counters = new TreeMap<>(
                 Map.of(CounterNames.DETECTOR_VISITS, visits(), CounterNames.DETECTOR_RECORDS, visits() / 10));
-        if (options.cutOff().isPresent() && failure.orElse(null) instanceof StuckError) {
-            counters.put(CounterNames.CUT_OFF, 1L);
-        }
+        boolean isCutOff = options.cutOff().isPresent() && failure.orElse(null) instanceof StuckError;
         return new RunResult(seed, failure, 1, 1, 1, Recording.NONE, counters, List.of(), races(seed),
-                Map.of(), List.of());
+                Map.of(), List.of(), isCutOff ? RunStatus.CUT_OFF : RunStatus.ENDED);
     }
 
     /** How a run there ends. */

@@ -31,7 +31,7 @@ public final class Outlines {
     public static RunResult thinned(RunResult run, int most) {
         return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
                 run.recording().thinned(most), run.counters(), run.leftovers(), run.races(), run.tests(),
-                run.missingServers());
+                run.missingServers(), run.status());
     }
 
     /**

@@ -4,7 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.Limit;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.sweep.Sweep;
 import java.util.List;
 import java.util.function.Function;
@@ -30,7 +30,7 @@ final class CollectorLoops {
             return runner.apply(options);
         }
         var run = runner.apply(options.pollingAtMost(options.watchdog()));
-        if (!run.counters().containsKey(CounterNames.POLLED_TOO_LONG) || !options.lifted().isEmpty()
+        if (run.status() != RunStatus.POLLED_TOO_LONG || !options.lifted().isEmpty()
                 || endsWithCollector(options, run)) {
             return run;
         }

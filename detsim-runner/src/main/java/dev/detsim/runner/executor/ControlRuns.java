@@ -7,6 +7,7 @@ import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.core.world.diagnostics.HeapWatch;
 import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.executor.LimitExperiment.Outcome;
@@ -143,7 +144,7 @@ final class ControlRuns implements Controls {
 
     /** A loop that polls waits for something, so more time would not end it. The verdict must not depend on how this JVM was tuned. */
     private boolean isOnlySlow(RunResult run, String test, Predicate<String> companions) {
-        if (!Sweep.isStuck(run) || run.counters().containsKey(CounterNames.POLLED_TOO_LONG) || runs.isCanceled()
+        if (!Sweep.isStuck(run) || run.status() == RunStatus.POLLED_TOO_LONG || runs.isCanceled()
                 || trial.subject().whyNotForkable().isPresent()) {
             return false;
         }

@@ -4,7 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.CutOff;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.jvm.RemoteThrowable;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.FailureKind;
@@ -15,7 +15,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -86,28 +85,26 @@ public final class Overruns {
 
     /** Returns the name and the stack of the busiest thread, if a cut-off has ended the run. */
     static Optional<String> busiestThread(RunResult run) {
-        return run.failure().filter(_ -> run.counters().containsKey(CounterNames.CUT_OFF) && Sweep.isStuck(run))
+        return run.failure().filter(_ -> run.status() == RunStatus.CUT_OFF && Sweep.isStuck(run))
                 .map(RemoteThrowable::messageOf);
     }
 
     /**
      * Returns the run with an abort in place of the error that has cut it off, and without the threads that this has left behind. The failures
-     * of its earlier tests remain. A run that has ended by itself without a failure loses the counter {@link CounterNames#CUT_OFF}.
+     * of its earlier tests remain. A run that has ended by itself without a failure loses the status {@link RunStatus#CUT_OFF}.
      */
     public static RunResult withoutVerdict(RunResult run) {
-        if (!run.counters().containsKey(CounterNames.CUT_OFF) || (Tally.hasFailed(run) && !Sweep.isStuck(run))) {
+        if (run.status() != RunStatus.CUT_OFF || (Tally.hasFailed(run) && !Sweep.isStuck(run))) {
             return run;
         } else if (!Sweep.isStuck(run)) {
-            var counters = new TreeMap<>(run.counters());
-            counters.remove(CounterNames.CUT_OFF);
             return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), run.recording(),
-                    counters, run.leftovers(), run.races(), run.tests(), run.missingServers());
+                    run.counters(), run.leftovers(), run.races(), run.tests(), run.missingServers(), RunStatus.ENDED);
         }
         Optional<Throwable> abort = Optional.of(new TestAbortedException("the run was cut off by detsim.budget"));
         var tests = new LinkedHashMap<>(run.tests());
         tests.replaceAll((_, test) -> test.failure().filter(own -> FailureKind.of(own) == FailureKind.STUCK).isEmpty()
                 ? test : new RunResult.Verdict(abort, test.about(), test.moment()));
         return new RunResult(run.seed(), abort, run.steps(), run.nanos(), run.hash(), run.recording(), run.counters(),
-                List.of(), run.races(), tests, run.missingServers());
+                List.of(), run.races(), tests, run.missingServers(), run.status());
     }
 }

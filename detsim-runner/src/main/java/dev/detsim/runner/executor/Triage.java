@@ -9,9 +9,9 @@ import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.core.symptom.Symptoms;
-import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.finding.Baseline;
 import dev.detsim.runner.finding.BaselineEntry;
 import dev.detsim.runner.finding.EntryId;
@@ -87,7 +87,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
     }
 
     private static boolean hasAgentFailed(RunResult run) {
-        return run.counters().containsKey(CounterNames.AGENT_FAILED);
+        return run.status() == RunStatus.AGENT_FAILED;
     }
 
     /** Returns the identifiers of all that has failed in a run, as if it needed nothing. */
@@ -158,7 +158,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             }
             var run = new RunResult(raw.seed(), failure, raw.steps(), raw.nanos(), raw.hash(), recording,
                     raw.counters(),
-                    raw.leftovers(), raw.races(), tests, raw.missingServers());
+                    raw.leftovers(), raw.races(), tests, raw.missingServers(), raw.status());
             return new RunOutcome(kind(), run, failures, known, missing, refused, ignored,
                     hasForgiven || !known.isEmpty(),
                     cutOff);

@@ -3,7 +3,7 @@ package dev.detsim.runner.failure;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.plan.Trial;
@@ -70,7 +70,7 @@ final class ExperimentJvms implements AutoCloseable {
     }
 
     private RunResult finished(RunResult run) {
-        if (run.counters().containsKey(CounterNames.CUT_OFF)) {
+        if (run.status() == RunStatus.CUT_OFF) {
             throw stages.outOfTime();
         }
         return run;

@@ -2,7 +2,7 @@ package dev.detsim.runner.failure;
 
 import dev.detsim.ErrorHandlingError;
 import dev.detsim.RunResult;
-import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.executor.RunContext;
 import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.option.Mode;
@@ -63,7 +63,7 @@ public final class Explainer implements AutoCloseable {
 
     /** A run that has failed and was then cut off is not repeated, because it might never end. */
     private Optional<String> whyNotRepeated() {
-        if (request.finding().run().counters().containsKey(CounterNames.CUT_OFF)) {
+        if (request.finding().run().status() == RunStatus.CUT_OFF) {
             return Optional.of("detsim.budget has cut the run off after its failure");
         }
         return Optional.of("detsim.budget leaves no time for this finding").filter(_ -> request.isLate());

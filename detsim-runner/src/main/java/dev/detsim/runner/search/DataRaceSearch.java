@@ -212,7 +212,7 @@ public final class DataRaceSearch implements Search {
         races.forEach(runs.record().findings()::add);
         var run = outcome.run();
         runs.addSeed(racing, new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
-                run.recording(), run.counters(), run.leftovers(), races, run.tests(), run.missingServers()));
+                run.recording(), run.counters(), run.leftovers(), races, run.tests(), run.missingServers(), run.status()));
         return Optional.empty();
     }
 }

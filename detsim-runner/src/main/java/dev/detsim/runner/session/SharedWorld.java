@@ -1,9 +1,9 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.RunResult;
-import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.HandlingSurvey;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.executor.Overruns;
 import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.FirstSeeds;
@@ -89,7 +89,7 @@ final class SharedWorld {
     /** Returns whether a budget has ended a run in which nothing had failed. */
     private static boolean isCutOff(RunResult run) {
         var ended = Overruns.withoutVerdict(run);
-        return run.counters().containsKey(CounterNames.CUT_OFF) && !Tally.hasFailed(ended)
+        return run.status() == RunStatus.CUT_OFF && !Tally.hasFailed(ended)
                 && ended.tests().keySet().stream().map(ended::of).noneMatch(Tally::hasFailed);
     }
 
@@ -119,7 +119,8 @@ final class SharedWorld {
         var runs = sweep.first().runs().stream().filter(run -> isLast || !isCutOff(run)).map(run -> new RunResult(
                 run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
                 isLast ? run.recording() : Recording.NONE.with(run.recording().evidence()), run.counters(),
-                run.leftovers(), verdicts.computeIfAbsent(run.tests(), all -> ownedBy(member, all)))).toList();
+                run.leftovers(), List.of(), verdicts.computeIfAbsent(run.tests(), all -> ownedBy(member, all)), List.of(),
+                run.status())).toList();
         var batches = sweep.first().batches().stream().map(cost -> new SweepResult.Cost(
                 cost.wallNanos() / members.size(), cost.cpuNanos() / members.size(), Optional.empty())).toList();
         return new FirstSeeds(runs, batches, Optional.empty(),

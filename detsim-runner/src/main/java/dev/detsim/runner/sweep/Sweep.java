@@ -2,8 +2,8 @@ package dev.detsim.runner.sweep;
 
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
-import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.coverage.StopReason;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,14 +114,14 @@ public final class Sweep {
 
     /** Returns whether a run has reached its end without any failure, and has left no thread behind. */
     public static boolean hasEndedWell(RunResult run) {
-        return !Tally.hasFailed(run) && !run.tainted() && !run.counters().containsKey(CounterNames.CUT_OFF)
+        return !Tally.hasFailed(run) && !run.tainted() && run.status() != RunStatus.CUT_OFF
                 && run.tests().keySet().stream().map(run::of).noneMatch(Tally::hasFailed);
     }
 
     private void count(RunResult result) {
         if (LostSeed.is(result)) {
             lost.add(result);
-        } else if (result.counters().containsKey(CounterNames.CUT_OFF) && !Tally.hasFailed(result)) {
+        } else if (result.status() == RunStatus.CUT_OFF && !Tally.hasFailed(result)) {
             hasCutOffSeed = true;
         } else {
             ended(result);
@@ -144,7 +144,7 @@ public final class Sweep {
         var kept = Recording.NONE.dated(run.recording().dated()).withInput(run.recording().input())
                 .showing(run.recording().symptoms());
         return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), kept, run.counters(),
-                run.leftovers(), run.races(), run.tests(), run.missingServers());
+                run.leftovers(), run.races(), run.tests(), run.missingServers(), run.status());
     }
 
     private boolean measuresHeap() {

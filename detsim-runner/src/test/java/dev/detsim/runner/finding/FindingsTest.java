@@ -18,6 +18,7 @@ import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.Named;
 import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.sweep.DataRaceError;
@@ -154,7 +155,7 @@ class FindingsTest {
 
     private static Occurrence occurrence(Check check, int order, Optional<Throwable> thrown, List<Race> races,
             Recording recording) {
-        var run = new RunResult(7, thrown, 1, 1, 1, recording, new TreeMap<>(), List.of(), races, Map.of(), List.of());
+        var run = new RunResult(7, thrown, 1, 1, 1, recording, new TreeMap<>(), List.of(), races, Map.of(), List.of(), RunStatus.ENDED);
         return new Occurrence(check, TEST, order, new Occurrence.Seed(RunPlan.of(7)), run,
                 thrown.map(own -> Map.of("", own)).orElse(Map.of()));
     }

@@ -13,10 +13,10 @@ import dev.detsim.core.plan.MissedPlace;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.symptom.Symptoms;
 import dev.detsim.core.trace.CallError;
-import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.HandlingBug;
 import dev.detsim.core.trace.HandlingOracle;
 import dev.detsim.core.trace.HandlingSurvey;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.symptoms.Exceptions;
@@ -240,7 +240,7 @@ final class HandlingJudge {
     /** Replaces the failures of a run. One that the simulation could not finish keeps its own. */
     RunResult verdict(RunResult run, MainCallError planned) {
         if (run.failure().filter(thrown -> thrown instanceof EscapeError || thrown instanceof StuckError).isPresent()
-                || run.counters().containsKey(CounterNames.AGENT_FAILED)) {
+                || run.status() == RunStatus.AGENT_FAILED) {
             return run;
         }
         Optional<Throwable> failure = error == null
@@ -251,7 +251,7 @@ final class HandlingJudge {
         tests.replaceAll((id, own) -> new RunResult.Verdict(failure.filter(_ -> error != null && id.equals(test)),
                 own.about(), Optional.empty()));
         return new RunResult(run.seed(), failure, run.steps(), run.nanos(), run.hash(),
-                run.recording().showing(Symptoms.NONE), run.counters(), run.leftovers(), run.races(), tests, List.of());
+                run.recording().showing(Symptoms.NONE), run.counters(), run.leftovers(), run.races(), tests, List.of(), run.status());
     }
 
     /** Prefers the bug in the method that the plan names. That method may have been renamed, so any other of its oracle counts too. */

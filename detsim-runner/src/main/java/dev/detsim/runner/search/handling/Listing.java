@@ -2,8 +2,8 @@ package dev.detsim.runner.search.handling;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.StatedFailure;
-import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.HandlingSurvey;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.runner.executor.Overruns;
 import dev.detsim.runner.sweep.Tally;
 import java.time.Duration;
@@ -31,7 +31,7 @@ public record Listing(HandlingSurvey calls, boolean passes, Optional<String> cut
                 verdicts.put(id, test.failure().isEmpty());
             }
         });
-        boolean isCutOff = run.counters().containsKey(CounterNames.CUT_OFF);
+        boolean isCutOff = run.status() == RunStatus.CUT_OFF;
         boolean passes = !Tally.hasFailed(run) && !run.tainted() && !verdicts.containsValue(false) && !isCutOff;
         // A suite can have many thousands of tests, and those without calls are not needed again.
         return passes && calls.sites().isEmpty() && calls.usual().isEmpty() && calls.opaque().isEmpty()

@@ -8,7 +8,7 @@ import dev.detsim.StuckError;
 import dev.detsim.core.plan.CutOff;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.RunStatus;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +57,7 @@ class CutOffTest {
     }
 
     private static void assertCutOff(RunResult run) {
-        assertThat(run.counters()).containsKey(CounterNames.CUT_OFF);
+        assertThat(run.status()).isEqualTo(RunStatus.CUT_OFF);
         assertThat(run.failure()).get().isInstanceOf(StuckError.class);
         assertThat(run.leftovers()).isEmpty();
     }
@@ -67,7 +67,7 @@ class CutOffTest {
         SimBody body = _ -> Thread.ofPlatform().start(Thread::yield).join();
         var run = Worlds.run(ENDLESS.cutOffAfter(new CutOff(NEVER, NEVER)), body);
 
-        assertThat(run.counters()).doesNotContainKey(CounterNames.CUT_OFF);
+        assertThat(run.status()).isEqualTo(RunStatus.ENDED);
         assertThat(run.hash()).isEqualTo(Worlds.run(ENDLESS, body).hash());
     }
 }
