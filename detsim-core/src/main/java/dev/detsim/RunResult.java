@@ -70,7 +70,8 @@ public record RunResult(long seed, Optional<Throwable> failure, long steps, long
     public RunResult of(String test) {
         var verdict = Optional.ofNullable(tests.get(test));
         var seen = new RunResult(seed, verdict.map(Verdict::failure).orElse(failure), steps, nanos, hash, recording,
-                counters, leftovers, races, verdict.map(own -> Map.of(test, own)).orElse(Map.of()), missingServers, status);
+                counters, leftovers, races, verdict.map(own -> Map.of(test, own)).orElse(Map.of()), missingServers,
+                status);
         return verdict.flatMap(Verdict::moment).map(seen::until).orElse(seen);
     }
 

@@ -1,6 +1,5 @@
 package java.lang;
 
-
 /**
  * Estimates the real duration of the iterations of one thread's polling loop. Counting all work would slow the loop down, so it samples
  * single iterations. The cheaper of the last two samples sets the price, because an overestimate could make a timeout expire.

@@ -60,7 +60,8 @@ final class IdempotentCalls {
     private static boolean isInvariant(AbstractInsnNode value, Loop loop) {
         return switch (value) {
             case VarInsnNode load -> !isAssigned(load.var, loop);
-            case FieldInsnNode field -> field.getOpcode() == Opcodes.GETSTATIC || isInvariant(field.getPrevious(), loop);
+            case FieldInsnNode field ->
+                field.getOpcode() == Opcodes.GETSTATIC || isInvariant(field.getPrevious(), loop);
             case MethodInsnNode call ->
                 isOfAgent(call) || (call.owner.equals("java/lang/Thread") && call.name.equals("currentThread"));
             default -> value.getOpcode() >= Opcodes.ACONST_NULL && value.getOpcode() <= Opcodes.LDC;

@@ -66,7 +66,8 @@ final class VisitedObjects {
 
     private long addressOf(Object object) {
         slot[0] = object;
-        return Unsafe.ARRAY_OBJECT_INDEX_SCALE == Integer.BYTES ? U.getIntVolatile(slot, Unsafe.ARRAY_OBJECT_BASE_OFFSET)
+        return Unsafe.ARRAY_OBJECT_INDEX_SCALE == Integer.BYTES
+                ? U.getIntVolatile(slot, Unsafe.ARRAY_OBJECT_BASE_OFFSET)
                 : U.getLongVolatile(slot, Unsafe.ARRAY_OBJECT_BASE_OFFSET);
     }
 }

@@ -82,7 +82,8 @@ public final class FaultActions {
             case PARTITION_ONE_WAY -> network().random(net -> net.partitionOneWay(chosen(e), others(e)));
             case SLOW_LINK -> network()
                     .random(_ -> e.steady().map(direction -> delay(e, direction, nanos)).orElseGet(() -> slow(e)));
-            case LOSS -> network().random(net -> both(net.loss(e.strength() / 100.0), net.duplication(e.strength() / 100.0)));
+            case LOSS ->
+                network().random(net -> both(net.loss(e.strength() / 100.0), net.duplication(e.strength() / 100.0)));
             case BRIDGE -> network().random(net -> net.arrange(ordered(e), Partition.BRIDGE));
             case MAJORITIES_RING -> network().random(net -> net.arrange(ordered(e), Partition.MAJORITIES_RING));
             case HOLD -> network().random(net -> net.from(chosen(e).get(0)).hold());

@@ -16,7 +16,8 @@ final class CompilerLimits {
     /** The size of the compiled code from which the small limits apply. */
     private static final long LARGE_BYTES = 40 << 20;
     private static final List<MemoryPoolMXBean> CODE_CACHE =
-            ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getName().startsWith("Code")).toList();
+            ManagementFactory.getMemoryPoolMXBeans().stream().filter(pool -> pool.getName().startsWith("Code"))
+                    .toList();
 
     /** The limits that have yet to be lowered. */
     private static List<Limit> generous = List.of();
@@ -42,7 +43,8 @@ final class CompilerLimits {
 
     /** Lowers the limits if that is due. Call it outside the worlds. */
     static synchronized void review() {
-        if (!generous.isEmpty() && CODE_CACHE.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum() > LARGE_BYTES) {
+        if (!generous.isEmpty()
+                && CODE_CACHE.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum() > LARGE_BYTES) {
             generous.forEach(limit -> DetsimVm.setNumber(limit.flag, limit.ofLarge));
             generous = List.of();
         }

@@ -43,7 +43,8 @@ class OwnTextsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tok_9f8a7b6c5d4e3f2a1b0c", "s3cr3tPw", "qwHtYbxZpLmn", "xkcdqwrtzplmnbvcxzasdf", "4815162342901234",
+    @ValueSource(strings = {"tok_9f8a7b6c5d4e3f2a1b0c", "s3cr3tPw", "qwHtYbxZpLmn", "xkcdqwrtzplmnbvcxzasdf",
+        "4815162342901234",
         "correct-horse-battery-staple", "0b9e7c52-6a3f-4d1e-9c8b-2f4a5d6e7f80"})
     void aFileThatIsNamedAfterASecretDoesNotShowIt(String secret, @TempDir Path home) throws IOException {
         Secrets.learn("API_SECRET", secret);

@@ -46,7 +46,8 @@ public record RelayedThrowable(Kind kind, @Nullable String message, String text,
         thrown.printStackTrace(new PrintWriter(printed));
         var cause = thrown.getCause();
         return new RelayedThrowable(kind, thrown.getMessage(), Secrets.mask(thrown.toString()), printed.toString(),
-                compared(thrown), List.of(thrown.getStackTrace()), cause == null || depth == 0 ? null : of(cause, depth - 1));
+                compared(thrown), List.of(thrown.getStackTrace()),
+                cause == null || depth == 0 ? null : of(cause, depth - 1));
     }
 
     private static List<String> compared(Throwable thrown) {

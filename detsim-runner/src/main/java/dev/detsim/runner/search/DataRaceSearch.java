@@ -92,10 +92,12 @@ public final class DataRaceSearch implements Search {
     }
 
     private Stream<String> leftOut() {
-        var accesses = Stream.of("repeated accesses: the detector recorded %d%% of all. To record all, set detsim.races=fail"
-                .formatted(budget.recordedPercent())).filter(_ -> budget.recordedPercent() < 100);
-        var others = Stream.of("further seeds, which cost too much for this sweep. To check more, set detsim.races=fail")
-                .filter(_ -> choice.isCutShort());
+        var accesses =
+                Stream.of("repeated accesses: the detector recorded %d%% of all. To record all, set detsim.races=fail"
+                        .formatted(budget.recordedPercent())).filter(_ -> budget.recordedPercent() < 100);
+        var others =
+                Stream.of("further seeds, which cost too much for this sweep. To check more, set detsim.races=fail")
+                        .filter(_ -> choice.isCutShort());
         return Stream.concat(accesses, others);
     }
 
@@ -212,7 +214,8 @@ public final class DataRaceSearch implements Search {
         races.forEach(runs.record().findings()::add);
         var run = outcome.run();
         runs.addSeed(racing, new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
-                run.recording(), run.counters(), run.leftovers(), races, run.tests(), run.missingServers(), run.status()));
+                run.recording(), run.counters(), run.leftovers(), races, run.tests(), run.missingServers(),
+                run.status()));
         return Optional.empty();
     }
 }

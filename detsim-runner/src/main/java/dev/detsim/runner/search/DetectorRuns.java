@@ -53,7 +53,8 @@ final class DetectorRuns {
      */
     boolean runAll(List<RunOptions> seeds, IntPredicate mayStart, Reader reader, Supplier<String> progress)
             throws ProcessDied {
-        try (var workers = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("detsim-sweep-", 1).factory())) {
+        try (var workers =
+                Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("detsim-sweep-", 1).factory())) {
             var finished = new ExecutorCompletionService<RunResult>(workers);
             var started = new ArrayList<Future<RunResult>>();
             for (int read = 0; read < seeds.size();) {

@@ -147,7 +147,8 @@ final class PendingSweep implements TimeBudget.Claim {
                 .covering(new SiteCoverage(List.of(), List.of(), run.recording().sites().strategy()));
         var tests = first.runs().stream().limit(1).map(RunResult::tests).filter(run.tests()::equals).findAny();
         return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), recording,
-                run.counters(), run.leftovers(), run.races(), tests.orElse(run.tests()), run.missingServers(), run.status());
+                run.counters(), run.leftovers(), run.races(), tests.orElse(run.tests()), run.missingServers(),
+                run.status());
     }
 
     /** Returns the I/O calls that its survey has listed. */

@@ -119,7 +119,8 @@ final class SharedWorld {
         var runs = sweep.first().runs().stream().filter(run -> isLast || !isCutOff(run)).map(run -> new RunResult(
                 run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
                 isLast ? run.recording() : Recording.NONE.with(run.recording().evidence()), run.counters(),
-                run.leftovers(), List.of(), verdicts.computeIfAbsent(run.tests(), all -> ownedBy(member, all)), List.of(),
+                run.leftovers(), List.of(), verdicts.computeIfAbsent(run.tests(), all -> ownedBy(member, all)),
+                List.of(),
                 run.status())).toList();
         var batches = sweep.first().batches().stream().map(cost -> new SweepResult.Cost(
                 cost.wallNanos() / members.size(), cost.cpuNanos() / members.size(), Optional.empty())).toList();

@@ -155,7 +155,8 @@ class FindingsTest {
 
     private static Occurrence occurrence(Check check, int order, Optional<Throwable> thrown, List<Race> races,
             Recording recording) {
-        var run = new RunResult(7, thrown, 1, 1, 1, recording, new TreeMap<>(), List.of(), races, Map.of(), List.of(), RunStatus.ENDED);
+        var run = new RunResult(7, thrown, 1, 1, 1, recording, new TreeMap<>(), List.of(), races, Map.of(), List.of(),
+                RunStatus.ENDED);
         return new Occurrence(check, TEST, order, new Occurrence.Seed(RunPlan.of(7)), run,
                 thrown.map(own -> Map.of("", own)).orElse(Map.of()));
     }

@@ -43,7 +43,8 @@ class MissingServersTest {
 
     private static Optional<String> line(Subject test, List<String> servers) throws Exception {
         var run = new RunResult(1, Optional.of(new AssertionError("broken")), 1, 1, 1, Recording.NONE,
-                new TreeMap<>(Map.of("not in the world: a counter", 1L)), List.of(), List.of(), Map.of(), servers, RunStatus.ENDED);
+                new TreeMap<>(Map.of("not in the world: a counter", 1L)), List.of(), List.of(), Map.of(), servers,
+                RunStatus.ENDED);
         var transferred = (RunResult) Codec.decoded(Codec.encoded(run));
         return MissingServers.of(Explained.of(test, transferred, Replay.never("it was not asked for"), List.of()));
     }

@@ -67,7 +67,8 @@ class ReportFileTest {
     void aSecretAmongTheParametersOfATestIsMaskedAndTheTestStillReplacesItself() throws IOException {
         try {
             Secrets.learn("DB_PASSWORD", "stockroom");
-            Files.writeString(file(), "{\"detsim\": \"1\", \"tests\": [{\"module\": \"a\", \"test\": \"T.stockroom[0: ***]\"}]}");
+            Files.writeString(file(),
+                    "{\"detsim\": \"1\", \"tests\": [{\"module\": \"a\", \"test\": \"T.stockroom[0: ***]\"}]}");
             var failed = new TestReport("T.stockroom[0: stockroom]", "T", "a", Verdict.FAILED, Optional.empty(), START,
                     BigDecimal.ONE, new TestReport.Seeds(0, Optional.of(10), 10, 1, 10), Map.of(), "", List.of(),
                     List.of(), Optional.empty());

@@ -251,7 +251,8 @@ final class HandlingJudge {
         tests.replaceAll((id, own) -> new RunResult.Verdict(failure.filter(_ -> error != null && id.equals(test)),
                 own.about(), Optional.empty()));
         return new RunResult(run.seed(), failure, run.steps(), run.nanos(), run.hash(),
-                run.recording().showing(Symptoms.NONE), run.counters(), run.leftovers(), run.races(), tests, List.of(), run.status());
+                run.recording().showing(Symptoms.NONE), run.counters(), run.leftovers(), run.races(), tests, List.of(),
+                run.status());
     }
 
     /** Prefers the bug in the method that the plan names. That method may have been renamed, so any other of its oracle counts too. */

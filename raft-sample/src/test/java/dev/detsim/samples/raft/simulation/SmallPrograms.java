@@ -77,7 +77,8 @@ final class SmallPrograms {
 
     static void journal(Sim sim) throws Exception {
         sim.node("writer").main(() -> {
-            try (var file = FileChannel.open(Path.of("journal"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            try (var file =
+                    FileChannel.open(Path.of("journal"), StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
                 for (int i = 0; i < TIMES; i++) {
                     file.write(ByteBuffer.allocate(100));
                     file.force(false);

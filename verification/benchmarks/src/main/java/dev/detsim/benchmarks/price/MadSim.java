@@ -27,7 +27,8 @@ public final class MadSim {
         }
         var selected = PROGRAMS.stream().filter(Pattern.compile(arguments[2]).asMatchPredicate()).toList();
         if (selected.isEmpty()) {
-            throw new IllegalArgumentException("no program matches [" + arguments[2] + "]: expected some of " + PROGRAMS);
+            throw new IllegalArgumentException(
+                    "no program matches [" + arguments[2] + "]: expected some of " + PROGRAMS);
         }
         System.out.println(
                 "| Program | Operations per seed | MadSim, per CPU second | detsim | detsim / MadSim (range) |");

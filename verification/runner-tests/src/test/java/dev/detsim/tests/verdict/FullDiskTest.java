@@ -67,9 +67,10 @@ class FullDiskTest {
     }
 
     private static void onSmallDisk(Node.Main work) {
-        Simulator.seed(1).run(sim -> sim.node("build").quota(QUOTA).main(() -> Thread.sleep(60_000)).start().call(() -> {
-            work.run();
-            return true;
-        }));
+        Simulator.seed(1)
+                .run(sim -> sim.node("build").quota(QUOTA).main(() -> Thread.sleep(60_000)).start().call(() -> {
+                    work.run();
+                    return true;
+                }));
     }
 }

@@ -154,7 +154,8 @@ class ResendTest {
     @EnumSource
     void anEndlessResendFailsAfterFewerRoundTrips(Transport transport) {
         var run = Simulator.seed(0).result(
-                exchange(transport, Storage.ONLY_DURING_FAULTS, Long.MAX_VALUE, Duration.ZERO, id -> entry(id, id % 2)));
+                exchange(transport, Storage.ONLY_DURING_FAULTS, Long.MAX_VALUE, Duration.ZERO,
+                        id -> entry(id, id % 2)));
 
         assertThat(run.failure()).get().asString().contains("too few operations succeeded");
         assertThat(throttled(run)).containsExactly("follower", "leader");
@@ -173,7 +174,8 @@ class ResendTest {
     @ParameterizedTest
     @EnumSource
     void aCatchUpInMemoryWithNewDataRunsAtFullSpeed(Transport transport) {
-        assertPassesAtFullSpeed(exchange(transport, Storage.ONLY_DURING_FAULTS, ENTRIES, Duration.ZERO, id -> entry(id, id)));
+        assertPassesAtFullSpeed(
+                exchange(transport, Storage.ONLY_DURING_FAULTS, ENTRIES, Duration.ZERO, id -> entry(id, id)));
     }
 
     @ParameterizedTest
@@ -185,6 +187,7 @@ class ResendTest {
     @Test
     void heartbeatsRunAtFullSpeed() {
         assertPassesAtFullSpeed(
-                exchange(Transport.UDP, Storage.ONLY_DURING_FAULTS, ENTRIES, Duration.ofMillis(10), id -> entry(id, 0)));
+                exchange(Transport.UDP, Storage.ONLY_DURING_FAULTS, ENTRIES, Duration.ofMillis(10),
+                        id -> entry(id, 0)));
     }
 }
