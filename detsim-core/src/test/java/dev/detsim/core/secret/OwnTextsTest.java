@@ -71,7 +71,7 @@ class OwnTextsTest {
     @Test
     void theWorkingDirectoryStaysWholeWhateverItsName() {
         Path module = Path.of("").toAbsolutePath();
-        String secret = module.getParent().getFileName() + File.separator + module.getFileName();
+        String secret = module.resolve("..").normalize().getFileName() + File.separator + module.getFileName();
         Secrets.learnValues(List.of(secret));
         assertThat(Secrets.mask(module + " " + secret)).isEqualTo(module + " ***");
     }
