@@ -61,8 +61,8 @@ public final class RaftServer implements AutoCloseable {
         ServerSocket socket = new ServerSocket();
         try {
             bind(socket);
-            CoreSetup setup =
-                    new CoreSetup(config.id(), config.cluster(), config.timing(), new Random(), listener);
+            CoreSetup setup = new CoreSetup(config.id(), config.cluster(), config.timing(), config.limits(),
+                    new Random(), listener);
             monitor = new CoreMonitor(new RaftCore(setup, storage, System.nanoTime()), this::send);
         } catch (IOException | RuntimeException e) {
             socket.close();

@@ -9,8 +9,10 @@ import java.util.random.RandomGenerator;
  * @param self     this server's id
  * @param cluster  who takes part as long as the log says nothing of it
  * @param timing   the times
+ * @param limits   the sizes
  * @param random   where election timeouts are drawn from
  * @param listener who listens
  */
-public record CoreSetup(int self, Cluster cluster, Timing timing, RandomGenerator random, RaftListener listener) {
+public record CoreSetup(int self, Cluster cluster, Timing timing, Limits limits, RandomGenerator random,
+        RaftListener listener) {
 }

@@ -157,7 +157,7 @@ final class Leader implements ServerRole {
     private AppendEntries entriesFrom(long nextIndex, LogView log) {
         long prevLogIndex = nextIndex - 1;
         return new AppendEntries(core.state().currentTerm(), core.self(), prevLogIndex, log.termAt(prevLogIndex),
-                log.from(nextIndex, AppendEntries.MAX_ENTRIES), core.commitIndex());
+                log.from(nextIndex, core.limits().batchEntries()), core.commitIndex());
     }
 
     @Override

@@ -30,13 +30,12 @@ import org.slf4j.LoggerFactory;
 public final class RaftCore {
     private static final Logger LOG = LoggerFactory.getLogger(RaftCore.class);
 
-    /** The least number of applied entries that a snapshot takes the place of. */
-    private static final int LEAST_COMPACTED = 100;
     /** The bytes of a short entry. */
     private static final int ENTRY_BYTES = 50;
 
     private final int self;
     private final Timing timing;
+    private final Limits limits;
     private final RandomGenerator random;
     private final RaftListener listener;
     private final PersistentState state;
@@ -50,6 +49,7 @@ public final class RaftCore {
     public RaftCore(CoreSetup setup, RaftStorage storage, long now) throws IOException {
         self = setup.self();
         timing = setup.timing();
+        limits = setup.limits();
         random = setup.random();
         listener = setup.listener();
         state = new PersistentState(storage);
@@ -117,7 +117,7 @@ public final class RaftCore {
     private void compact() {
         Snapshot last = state.log().snapshot();
         long applied = progress.lastApplied() - last.lastIndex();
-        if (applied >= Math.max(LEAST_COMPACTED, last.state().length / ENTRY_BYTES)) {
+        if (applied >= Math.max(limits.snapshotEntries(), last.state().length / ENTRY_BYTES)) {
             state.compact(progress.snapshot(state.log()));
         }
     }
@@ -248,6 +248,10 @@ public final class RaftCore {
 
     Timing timing() {
         return timing;
+    }
+
+    Limits limits() {
+        return limits;
     }
 
     private RaftStatus currentStatus() {

@@ -47,7 +47,8 @@ final class CoreCluster {
     }
 
     private RaftCore newCore(int id) throws IOException {
-        return new RaftCore(new CoreSetup(id, of(size), Timing.DEFAULT, random, oracle), disks.get(id - 1), now);
+        return new RaftCore(new CoreSetup(id, of(size), Timing.DEFAULT, Limits.DEFAULT, random, oracle),
+                disks.get(id - 1), now);
     }
 
     /** Servers 1 to {@code size}. */

@@ -34,7 +34,8 @@ final class CoreFixture {
 
     /** After a crash: only what is durable is left. */
     void restart() throws IOException {
-        core = new RaftCore(new CoreSetup(ME, CoreCluster.of(3), TIMING, new Random(1), RaftListener.NONE), storage,
+        core = new RaftCore(
+                new CoreSetup(ME, CoreCluster.of(3), TIMING, Limits.DEFAULT, new Random(1), RaftListener.NONE), storage,
                 now);
     }
 

@@ -7,39 +7,50 @@ import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /** Removes a server from the cluster now and then, and adds it again, whatever else happens. */
 final class Operator {
-    private static final int MOST_PAUSE_MILLIS = 2000;
     private final SortedMap<Integer, Endpoint> servers;
+    private final Shape shape;
     private final Thread thread = new Thread(this::work, "operator");
     private final long endNanos;
     private int changes;
 
-    private Operator(SortedMap<Integer, Endpoint> servers, Duration duration) {
+    private Operator(SortedMap<Integer, Endpoint> servers, Shape shape, Duration duration) {
+        this.shape = shape;
         this.servers = servers;
         endNanos = System.nanoTime() + duration.toNanos();
     }
 
     /** Makes changes for the given time. */
-    static Operator start(SortedMap<Integer, Endpoint> servers, Duration duration) {
-        Operator operator = new Operator(servers, duration);
+    static Operator start(SortedMap<Integer, Endpoint> servers, Shape shape, Duration duration) {
+        Operator operator = new Operator(servers, shape, duration);
         operator.thread.start();
         return operator;
     }
 
     private void work() {
-        ThreadLocalRandom random = ThreadLocalRandom.current();
-        try (RaftClient client = new RaftClient(List.copyOf(servers.values()), KeyValueClient.TIMING)) {
-            while (System.nanoTime() - endNanos < 0) {
-                Thread.sleep(random.nextInt(MOST_PAUSE_MILLIS));
-                int id = 1 + random.nextInt(servers.size());
+        try (RaftClient client = new RaftClient(List.copyOf(servers.values()), shape.clientTiming())) {
+            while (pause()) {
+                int id = 1 + ThreadLocalRandom.current().nextInt(servers.size());
                 insist(() -> client.removeServer(id));
+                if (ThreadLocalRandom.current().nextBoolean()) {
+                    pause();
+                }
                 insist(() -> client.addServer(id, servers.get(id)));
             }
         } catch (InterruptedException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Sleeps for a random time, but not beyond the end. Returns whether time is left. */
+    private boolean pause() throws InterruptedException {
+        long pause = ThreadLocalRandom.current().nextLong(shape.operatorPause().toNanos());
+        long left = endNanos - System.nanoTime();
+        TimeUnit.NANOSECONDS.sleep(Math.min(pause, left));
+        return pause < left;
     }
 
     private void insist(Change change) {

@@ -29,7 +29,7 @@ class PlantedBugTest {
             (?s).*""");
     private static final String PROMISE =
             "invariant \\[(persistent state|one vote per term|election safety|leader rules|follower rules|exactly once|leader completeness"
-                    + "|state machine safety|log matching)\\].*|.*not linearizable.*"
+                    + "|election restriction|state machine safety|log matching)\\].*|.*not linearizable.*"
                     + "|uncaught exception in thread main of node .*(appended to the log|StreamCorruptedException|before intact data).*";
 
     /** The lines of a report that say which run it was. */

@@ -18,6 +18,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The sample's own simulation, with its default faults, finds each protocol bug within a few hundred seeds. */
 class ProtocolBugTest {
+    /** About one seed in 20 finds the rarest bug. */
+    private static final int SEEDS = 500;
+
     @ParameterizedTest
     @EnumSource
     void editStillFitsTheSource(ProtocolBug bug) throws IOException {
@@ -29,10 +32,8 @@ class ProtocolBugTest {
     @EnumSource
     void isFound(ProtocolBug bug, @TempDir Path classes) throws Exception {
         bug.compileTo(classes);
-        // About one seed in 100 finds the rarest bug, so 500 seeds could miss it by chance.
-        int seeds = bug == ProtocolBug.VOTES_FOR_LONGER_LOG ? 1500 : 500;
 
-        var failure = AnotherJvm.of(ProtocolBugTest.class, Integer.toString(seeds)).withAgent()
+        var failure = AnotherJvm.of(ProtocolBugTest.class, Integer.toString(SEEDS)).withAgent()
                 .classPath(classes + File.pathSeparator + System.getProperty("java.class.path")).run().succeeded()
                 .stream()
                 .filter(line -> line.matches("seed \\d+ failed: .*")).findFirst();

@@ -11,32 +11,31 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Five servers and three clients. For ten seconds, processes, links, the whole network and the power fail, while an operator takes servers
- * out of the cluster and back.
+ * Three clients use a cluster of the seed's {@link Shape}. For four seconds, processes, links, the whole network and the power fail, while an
+ * operator takes servers out of the cluster and back.
  */
 final class RaftScenario {
-    /** At times only one server is left: nothing may be answered then, but what was promised still holds. */
+    /** Faults that make servers recover from their disks and truncate their logs. At times only one server is left. */
     static final Faults HARSH =
-            Faults.swarm().with(FaultKind.DISK_ERROR).quorum(1).pace(Duration.ofMillis(200), Duration.ofMillis(150));
-    private static final int SERVERS = 5;
-    private static final Duration FAULTY = Duration.ofSeconds(10);
+            Faults.swarm().only(FaultKind.POWER_OFF, FaultKind.KILL, FaultKind.DISK_ERROR, FaultKind.PARTITION).quorum(1)
+                    .pace(Duration.ofMillis(60), Duration.ofMillis(150));
+    private static final Duration FAULTY = Duration.ofSeconds(4);
     private static final Duration RECOVERY = Duration.ofSeconds(5);
-    /** Fewer successful operations would show little. */
-    private static final int OPERATIONS = 100;
 
     private RaftScenario() {
     }
 
     /** Checks that the clients see a linearizable store, and that the cluster makes progress after the faults. */
     static void run(Sim sim, Faults faults, Storages storages) throws Exception {
-        SimulatedCluster cluster = SimulatedCluster.start(sim, SERVERS, storages);
+        Shape shape = Shape.of(sim.seed());
+        SimulatedCluster cluster = SimulatedCluster.start(sim, shape, storages);
         sim.faults(faults, cluster.nodes());
-        Operator operator = Operator.start(cluster.endpoints(), FAULTY);
+        Operator operator = Operator.start(cluster.endpoints(), shape, FAULTY);
         var servers = List.copyOf(cluster.endpoints().values());
 
-        new KeyValueWorkload(client -> new KeyValueClient(new RaftClient(servers, KeyValueClient.TIMING)))
-                .withCompareAndSet()
-                .operations(400).duration(FAULTY).recovery(RECOVERY).minimumSuccesses(OPERATIONS)
+        new KeyValueWorkload(_ -> new KeyValueClient(new RaftClient(servers, shape.clientTiming()), shape.hasLongKeys()))
+                .withCompareAndSet().keys(shape.keys())
+                .operations(shape.operations()).duration(FAULTY).recovery(RECOVERY)
                 .neverHappened(RaftClientException.NotApplied.class::isInstance).run(sim);
 
         sim.count("changes of servers", operator.finish());

@@ -1,7 +1,5 @@
 package dev.detsim.samples.raft.simulation;
 
-import dev.detsim.FaultKind;
-import dev.detsim.Faults;
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
 import dev.detsim.samples.raft.storage.ObservedStorage;
@@ -12,7 +10,6 @@ import org.junit.jupiter.api.Tag;
 class RaftSimulationTest {
     @Simulation(seeds = 20, timeLimit = "60s")
     void keepsPromises(Sim sim) throws Exception {
-        RaftScenario.run(sim, Faults.swarm().with(FaultKind.DISK_ERROR).quorum(3).withLongOutages(),
-                ObservedStorage::open);
+        RaftScenario.run(sim, Shape.of(sim.seed()).faults(), ObservedStorage::open);
     }
 }

@@ -86,6 +86,50 @@ class SafetyChecksTest {
     }
 
     @Test
+    void aServerVotesOnlyForALogThatIsAsUpToDateAsItsOwn(@TempDir Path disks) throws IOException {
+        try (var candidate = start(1, disks.resolve("1"));
+                var behind = start(2, disks.resolve("2"));
+                var ahead = start(3, disks.resolve("3"))) {
+            candidate.append(List.of(entry(1, 1), entry(2, 3)));
+            candidate.saveTermAndVote(6, 1);
+            behind.append(List.of(entry(1, 1), entry(2, 2), entry(3, 2)));
+            behind.saveTermAndVote(6, 1);
+            assertThat(safety.electionRestriction()).isTrue();
+
+            ahead.append(List.of(entry(1, 4)));
+            ahead.saveTermAndVote(6, 1);
+            assertThat(safety.electionRestriction()).isFalse();
+            assertThat(safety.violation()).contains("its own log ends with entry 1 of term 4");
+        }
+    }
+
+    @Test
+    void aVoteIsJudgedByTheLogThatItsServerHadThen(@TempDir Path disks) throws IOException {
+        try (var candidate = start(1, disks.resolve("1")); var voter = start(2, disks.resolve("2"))) {
+            candidate.saveTermAndVote(6, 1);
+            voter.saveTermAndVote(6, 1);
+            voter.append(List.of(entry(1, 6)));
+            voter.sync();
+        }
+        try (var restarted = start(2, disks.resolve("2"))) {
+            restarted.sync();
+        }
+
+        assertThat(safety.electionRestriction()).isTrue();
+    }
+
+    @Test
+    void aRestartRecoversOnlyEntriesThatWereWritten() {
+        safety.report(new ServerEvent.Appending(List.of(entry(1, 6))));
+        safety.report(new ServerEvent.Restarted(follower(6, 0), follower(6, 0, entry(1, 6))));
+        assertThat(safety.persistentState()).isTrue();
+
+        var damaged = new LogEntry(1, 6, new Command.OpenSession());
+        safety.report(new ServerEvent.Restarted(follower(6, 0), follower(6, 0, damaged)));
+        assertThat(safety.persistentState()).isFalse();
+    }
+
+    @Test
     void aLeaderCommitsOnlyEntriesOfItsOwnTerm() {
         List.of(new Voted(1, 6, 1), new Voted(2, 6, 1)).forEach(safety::report);
         LogEntry[] log = {entry(1, 5), entry(2, 6)};

@@ -5,18 +5,23 @@ import dev.detsim.samples.raft.kv.Command;
 import dev.detsim.samples.raft.kv.Outcome;
 import dev.detsim.samples.raft.log.LogEntry;
 import dev.detsim.samples.raft.log.LogView;
+import dev.detsim.samples.raft.simulation.ServerEvent.Appending;
 import dev.detsim.samples.raft.simulation.ServerEvent.Applied;
 import dev.detsim.samples.raft.simulation.ServerEvent.Committed;
 import dev.detsim.samples.raft.simulation.ServerEvent.Elected;
 import dev.detsim.samples.raft.simulation.ServerEvent.InstalledSnapshot;
+import dev.detsim.samples.raft.simulation.ServerEvent.LogEnd;
 import dev.detsim.samples.raft.simulation.ServerEvent.Restarted;
 import dev.detsim.samples.raft.simulation.ServerEvent.Voted;
+import dev.detsim.samples.raft.simulation.ServerEvent.Voting;
 import dev.detsim.samples.raft.storage.RaftStorage;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
@@ -34,6 +39,7 @@ final class SafetyProperties {
     private final Map<Long, Integer> leaderByTerm = new HashMap<>();
     /** The commit index in the first status of each term's leader. */
     private final Map<Long, Long> firstCommitByTerm = new HashMap<>();
+    private final Set<LogEntry> writtenEntries = new HashSet<>();
     private final Map<Long, LogEntry> committedByIndex = new HashMap<>();
     /** The last entry that was known to be committed in each term. */
     private final NavigableMap<Long, LogEntry> lastCommittedByTerm = new TreeMap<>();
@@ -41,10 +47,13 @@ final class SafetyProperties {
     /** The last status of each term's leader. */
     private final Map<Long, RaftStatus> leaderStatusByTerm = new HashMap<>();
     private final Map<List<Long>, Applied> firstExecutions = new HashMap<>();
+    /** The log of each candidate when it voted for itself. */
+    private final Map<Voted, LogEnd> logByCandidacy = new HashMap<>();
     private int elections;
     private int snapshots;
     private boolean stateKept = true;
     private boolean oneVotePerTerm = true;
+    private boolean votesRestricted = true;
     private boolean oneLeaderPerTerm = true;
     private boolean sameEntries = true;
     private boolean executedOnce = true;
@@ -66,7 +75,7 @@ final class SafetyProperties {
         events.add(event);
     }
 
-    /** Persistent state (Figure 2): a restart loses no term, no vote and no committed entry. */
+    /** Persistent state (Figure 2): a restart loses no term, no vote and no committed entry, and it changes no entry. */
     boolean persistentState() {
         takeEvents();
         return stateKept;
@@ -76,6 +85,15 @@ final class SafetyProperties {
     boolean oneVotePerTerm() {
         takeEvents();
         return oneVotePerTerm;
+    }
+
+    /**
+     * A server votes only for a candidate whose log is at least as up-to-date as its own (section 5.4.1). Another vote loses an entry only
+     * after several further coincidences.
+     */
+    boolean electionRestriction() {
+        takeEvents();
+        return votesRestricted;
     }
 
     /** Election Safety: each term has at most one leader (section 5.2). */
@@ -181,15 +199,18 @@ final class SafetyProperties {
         return snapshots;
     }
 
-    private void takeEvents() {
+    /** Processes the queued events, and returns whether there were any. */
+    boolean takeEvents() {
+        boolean hadEvents = false;
         for (ServerEvent event = events.poll(); event != null; event = events.poll()) {
+            hadEvents = true;
             switch (event) {
-                case Restarted(var before, var after) ->
-                    stateKept &= keepsState(before, after)
-                            || violated("before its restart, " + before + "; after it, " + after);
+                case Restarted(var before, var after) -> takeRestart(before, after);
+                case Appending(var entries) -> writtenEntries.addAll(entries);
                 case Voted vote ->
                     oneVotePerTerm &= votes.add(vote) || violated("n" + vote.voter() + " votes for n" + vote.candidate()
                             + " in term " + vote.term() + ", in which it has already voted for another server");
+                case Voting(var vote, var log) -> takeLogAtVote(vote, log);
                 case Elected(int leader, long term) -> {
                     elections++;
                     oneLeaderPerTerm &= agrees(leaderByTerm, term, leader)
@@ -201,6 +222,27 @@ final class SafetyProperties {
                 case InstalledSnapshot _ -> snapshots++;
             }
         }
+        return hadEvents;
+    }
+
+    private void takeRestart(RaftStatus before, RaftStatus after) {
+        stateKept &= keepsState(before, after) || violated("before its restart, " + before + "; after it, " + after);
+        for (LogEntry entry : after.log().from(after.log().firstIndex(), Integer.MAX_VALUE)) {
+            stateKept &= writtenEntries.contains(entry)
+                    || violated("n" + after.id() + " recovers " + entry + ", which no server has written");
+        }
+    }
+
+    private void takeLogAtVote(Voted vote, LogEnd own) {
+        Voted candidacy = new Voted(vote.candidate(), vote.term(), vote.candidate());
+        if (vote.equals(candidacy)) {
+            logByCandidacy.put(candidacy, own);
+            return;
+        }
+        LogEnd candidate = logByCandidacy.get(candidacy);
+        votesRestricted &= candidate == null || !own.isAheadOf(candidate)
+                || violated("n" + vote.voter() + " votes for n" + vote.candidate() + " in term " + vote.term()
+                        + ", although its own log ends with " + own + " and the candidate's with " + candidate);
     }
 
     private void takeCommit(long term, LogEntry entry) {

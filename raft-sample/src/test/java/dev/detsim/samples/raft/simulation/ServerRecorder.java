@@ -4,12 +4,14 @@ import dev.detsim.samples.raft.core.RaftListener;
 import dev.detsim.samples.raft.kv.Outcome;
 import dev.detsim.samples.raft.log.LogEntry;
 import dev.detsim.samples.raft.log.Snapshot;
+import dev.detsim.samples.raft.simulation.ServerEvent.LogEnd;
 import dev.detsim.samples.raft.storage.RaftStorage;
 import dev.detsim.samples.raft.storage.RecoveredState;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the events of one run of a server, as its listener and as a wrapper of its storage. A server's statuses do not show all of its
@@ -21,6 +23,8 @@ final class ServerRecorder implements RaftListener, RaftStorage {
     private final Consumer<ServerEvent> events;
     private final List<ServerEvent> unsyncedVotes = new ArrayList<>();
     private long currentTerm;
+    /** Null between a truncation and the next append. */
+    private @Nullable LogEnd logEnd;
 
     ServerRecorder(int self, RaftStorage storage, Consumer<ServerEvent> events) {
         this.self = self;
@@ -53,6 +57,7 @@ final class ServerRecorder implements RaftListener, RaftStorage {
     public RecoveredState recover() throws IOException {
         RecoveredState state = storage.recover();
         noteTermAndVote(state.currentTerm(), state.votedFor());
+        noteLog(state);
         return state;
     }
 
@@ -60,6 +65,20 @@ final class ServerRecorder implements RaftListener, RaftStorage {
     public void saveTermAndVote(long term, int votedFor) throws IOException {
         storage.saveTermAndVote(term, votedFor);
         noteTermAndVote(term, votedFor);
+        if (votedFor != NO_VOTE && logEnd != null) {
+            events.accept(new ServerEvent.Voting(new ServerEvent.Voted(self, term, votedFor), logEnd));
+        }
+    }
+
+    private void noteLog(RecoveredState state) {
+        logEnd = new LogEnd(state.snapshot().lastIndex(), state.snapshot().lastTerm());
+        noteEntries(state.entries());
+    }
+
+    private void noteEntries(List<LogEntry> entries) {
+        if (!entries.isEmpty()) {
+            logEnd = new LogEnd(entries.getLast().index(), entries.getLast().term());
+        }
     }
 
     private void noteTermAndVote(long term, int votedFor) {
@@ -78,17 +97,21 @@ final class ServerRecorder implements RaftListener, RaftStorage {
 
     @Override
     public void append(List<LogEntry> entries) throws IOException {
+        events.accept(new ServerEvent.Appending(List.copyOf(entries)));
         storage.append(entries);
+        noteEntries(entries);
     }
 
     @Override
     public void truncateFrom(long index) throws IOException {
         storage.truncateFrom(index);
+        logEnd = null;
     }
 
     @Override
     public void replace(RecoveredState state) throws IOException {
         storage.replace(state);
+        noteLog(state);
     }
 
     @Override

@@ -7,8 +7,8 @@ import dev.detsim.samples.raft.RaftConfig;
 import dev.detsim.samples.raft.RaftServer;
 import dev.detsim.samples.raft.cluster.Cluster;
 import dev.detsim.samples.raft.cluster.Endpoint;
+import dev.detsim.samples.raft.core.Limits;
 import dev.detsim.samples.raft.core.RaftStatus;
-import dev.detsim.samples.raft.core.Role;
 import dev.detsim.samples.raft.core.Timing;
 import dev.detsim.samples.raft.storage.RaftStorage;
 import java.io.IOException;
@@ -17,10 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Servers of one world, each on a node and a disk of its own, with the properties that must hold for them. */
@@ -30,6 +26,8 @@ final class SimulatedCluster {
     private static final Path DATA = Path.of("/var/lib/raft");
     private final SortedMap<Integer, Endpoint> endpoints = new TreeMap<>();
     private final SafetyProperties safety = new SafetyProperties();
+    private final Timing timing;
+    private final Limits limits;
     private final Storages storages;
     private final RaftServer[] servers;
     private final List<Node> nodes;
@@ -39,7 +37,9 @@ final class SimulatedCluster {
         RaftStorage open(Path directory) throws IOException;
     }
 
-    private SimulatedCluster(Sim sim, int size, Storages storages) {
+    private SimulatedCluster(Sim sim, int size, Timing timing, Limits limits, Storages storages) {
+        this.timing = timing;
+        this.limits = limits;
         this.storages = storages;
         servers = new RaftServer[size + 1];
         nodes = sim.nodes("n", size);
@@ -48,34 +48,20 @@ final class SimulatedCluster {
         }
     }
 
-    /** A cluster that runs, and whose properties are checked after every step. */
+    /** Starts a cluster with the default configuration. */
     static SimulatedCluster start(Sim sim, int size, Storages storages) {
-        SimulatedCluster cluster = new SimulatedCluster(sim, size, storages);
-        cluster.startNodes();
-        SafetyProperties safety = cluster.safety;
-        Supplier<Stream<RaftStatus>> statuses = cluster::statuses;
-        sim.always("persistent state", cluster.explained(safety::persistentState));
-        sim.always("election safety", cluster.explained(safety::electionSafety));
-        sim.always("leader rules", cluster.explained(cluster
-                .eachLeader(leader -> safety.leaderRules(leader) && safety.committedOnMajority(leader, statuses))));
-        sim.always("follower rules", 4, cluster.explained(cluster.eachServer(safety::followsElectedLeader)));
-        sim.always("state machine safety", cluster.explained(safety::stateMachineSafety));
-        sim.always("exactly once", cluster.explained(safety::exactlyOnce));
-        sim.always("one vote per term", cluster.explained(safety::oneVotePerTerm));
-        sim.always("leader completeness", 16, cluster.explained(cluster.eachLeader(safety::leaderCompleteness)));
-        sim.always("log matching", 64, cluster.explained(cluster::logMatching));
-        return cluster;
+        return new SimulatedCluster(sim, size, Timing.DEFAULT, Limits.DEFAULT, storages).start(sim);
     }
 
-    /** Returns an invariant that fails with the description of the violation and the status of each server. */
-    private BooleanSupplier explained(BooleanSupplier invariant) {
-        return () -> {
-            if (!invariant.getAsBoolean()) {
-                throw new AssertionError(statuses().map(RaftStatus::toString)
-                        .collect(Collectors.joining("\n", safety.violation() + "\n", "")));
-            }
-            return true;
-        };
+    /** Starts a cluster with the size and the configuration of a shape. */
+    static SimulatedCluster start(Sim sim, Shape shape, Storages storages) {
+        return new SimulatedCluster(sim, shape.servers(), shape.timing(), shape.limits(), storages).start(sim);
+    }
+
+    private SimulatedCluster start(Sim sim) {
+        startNodes();
+        new SafetyMonitor(safety, servers).watch(sim);
+        return this;
     }
 
     private void startNodes() {
@@ -105,7 +91,7 @@ final class SimulatedCluster {
     }
 
     private void runServer(int id) throws IOException, InterruptedException {
-        RaftConfig config = new RaftConfig(id, endpoints.get(id), new Cluster(endpoints), DATA, Timing.DEFAULT);
+        RaftConfig config = new RaftConfig(id, endpoints.get(id), new Cluster(endpoints), DATA, timing, limits);
         ServerRecorder recorder = new ServerRecorder(id, storages.open(DATA), safety::report);
         try (RaftServer server = new RaftServer(config, recorder, recorder)) {
             if (servers[id] != null) {
@@ -135,33 +121,6 @@ final class SimulatedCluster {
 
     private Stream<RaftStatus> statuses() {
         return Stream.of(servers).filter(Objects::nonNull).map(RaftServer::status);
-    }
-
-    private BooleanSupplier eachLeader(Predicate<RaftStatus> rule) {
-        return eachServer(server -> server.role() != Role.LEADER || rule.test(server));
-    }
-
-    private BooleanSupplier eachServer(Predicate<RaftStatus> rule) {
-        return () -> {
-            for (RaftServer s : servers) {
-                if (s != null && !rule.test(s.status())) {
-                    return false;
-                }
-            }
-            return true;
-        };
-    }
-
-    private boolean logMatching() {
-        for (int i = 2; i < servers.length; i++) {
-            RaftServer a = servers[i - 1];
-            RaftServer b = servers[i];
-            if (a != null && b != null && !SafetyProperties.logMatching(a.status().log(), b.status().log())) {
-                return safety.violated("n" + (i - 1) + " and n" + i
-                        + " have an entry of the same index and term, but differ in it or just before it");
-            }
-        }
-        return true;
     }
 
     /** Whether all servers have applied the same entries, at least up to {@code index}. */

@@ -11,8 +11,9 @@ import org.junit.jupiter.api.Test;
 @Tag("slow")
 class TornRecordTest {
     @Test
-    void oneOfAHundredSeedsMeetsATornRecord() {
-        var runs = LongStream.range(0, 100)
+    void aSweepMeetsATornRecord() {
+        // About one seed in 30 does.
+        var runs = LongStream.range(0, 500)
                 .mapToObj(seed -> Simulator.seed(seed).run(sim -> new RaftSimulationTest().keepsPromises(sim)));
         assertThat(runs.anyMatch(run -> run.counters().getOrDefault("reachable recovery drops a torn record", 0L) > 0))
                 .isTrue();
