@@ -17,7 +17,8 @@ import java.util.List;
 final class RaftScenario {
     /** Faults that make servers recover from their disks and truncate their logs. At times only one server is left. */
     static final Faults HARSH =
-            Faults.swarm().only(FaultKind.POWER_OFF, FaultKind.KILL, FaultKind.DISK_ERROR, FaultKind.PARTITION).quorum(1)
+            Faults.swarm().only(FaultKind.POWER_OFF, FaultKind.KILL, FaultKind.DISK_ERROR, FaultKind.PARTITION)
+                    .quorum(1)
                     .pace(Duration.ofMillis(60), Duration.ofMillis(150));
     private static final Duration FAULTY = Duration.ofSeconds(4);
     private static final Duration RECOVERY = Duration.ofSeconds(5);
@@ -33,7 +34,8 @@ final class RaftScenario {
         Operator operator = Operator.start(cluster.endpoints(), shape, FAULTY);
         var servers = List.copyOf(cluster.endpoints().values());
 
-        new KeyValueWorkload(_ -> new KeyValueClient(new RaftClient(servers, shape.clientTiming()), shape.hasLongKeys()))
+        new KeyValueWorkload(
+                _ -> new KeyValueClient(new RaftClient(servers, shape.clientTiming()), shape.hasLongKeys()))
                 .withCompareAndSet().keys(shape.keys())
                 .operations(shape.operations()).duration(FAULTY).recovery(RECOVERY)
                 .neverHappened(RaftClientException.NotApplied.class::isInstance).run(sim);

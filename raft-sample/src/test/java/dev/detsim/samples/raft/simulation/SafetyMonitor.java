@@ -79,7 +79,8 @@ final class SafetyMonitor {
     private boolean explained(BooleanSupplier property) {
         if (!property.getAsBoolean()) {
             throw new AssertionError(
-                    statuses().map(RaftStatus::toString).collect(Collectors.joining("\n", safety.violation() + "\n", "")));
+                    statuses().map(RaftStatus::toString)
+                            .collect(Collectors.joining("\n", safety.violation() + "\n", "")));
         }
         return true;
     }
@@ -109,7 +110,8 @@ final class SafetyMonitor {
 
     private boolean matchesOtherLogs(RaftStatus server) {
         for (RaftStatus other : statuses) {
-            if (other != null && other.id() != server.id() && !SafetyProperties.logMatching(server.log(), other.log())) {
+            if (other != null && other.id() != server.id()
+                    && !SafetyProperties.logMatching(server.log(), other.log())) {
                 return safety.violated("n" + server.id() + " and n" + other.id()
                         + " have an entry of the same index and term, but differ in it or just before it");
             }

@@ -88,6 +88,7 @@ final class SmallPrograms {
     }
 
     /** Makes shared accesses in a thread that is alone. */
+    @SuppressWarnings("UnnecessaryAsync") // Calls of a thread-safe map are scheduling points.
     static void computation() {
         var counts = new ConcurrentHashMap<Integer, Integer>();
         for (int i = 0; i < 100 * TIMES; i++) {

@@ -57,7 +57,7 @@ class LongRuns {
     }
 
     private static final class Counter implements IntConsumer {
-        private int sum;
+        int sum;
 
         @Override
         public void accept(int value) {
@@ -162,6 +162,7 @@ class LongRuns {
             var shared = new Table();
             try (var pool = Executors.newFixedThreadPool(3)) {
                 for (int round = 0; round < 1_000; round++) {
+                    @SuppressWarnings("ModifiedButNotUsed") // Only the accesses matter.
                     var handed = new ArrayList<Integer>(List.of(round));
                     var done = pool.submit(() -> {
                         for (int i = 0; i < 50; i++) {

@@ -34,7 +34,7 @@ class LivelockTest {
     private static final int MANY = 1_200_000;
 
     /** Things to wait for, which no thread releases unless a test does. */
-    private static final class Shared {
+    static final class Shared {
         static volatile boolean isOpen;
 
         final AtomicReferenceArray<Boolean> cells = new AtomicReferenceArray<>(new Boolean[] {true});
@@ -50,7 +50,7 @@ class LivelockTest {
     }
 
     /** The forms of a spin loop, each with a number of threads and a bound for its steps. */
-    private enum Spin {
+    enum Spin {
         VOLATILE_FLAG(3, 400_000) {
             @Override
             void await(Shared shared) {
@@ -173,7 +173,7 @@ class LivelockTest {
         assertTimeLimit(run(_ -> {
             var requests = new LinkedBlockingQueue<String>();
             var replies = new LinkedBlockingQueue<String>();
-            Computation.start(() -> {
+            var _ = Computation.start(() -> {
                 while (true) {
                     requests.take();
                     replies.put("retry");
