@@ -30,14 +30,19 @@ final class CostMain {
 
     /** Only the second round counts, because the first one loads classes. */
     private static void measure(String name, SimBody body) throws ReflectiveOperationException {
-        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         steps(body);
         long calls = CallCounters.read();
-        long bytes = threads.getTotalThreadAllocatedBytes();
+        long bytes = allocated();
         long steps = steps(body);
-        bytes = threads.getTotalThreadAllocatedBytes() - bytes;
+        bytes = allocated() - bytes;
         calls = CallCounters.read() - calls;
         System.out.println(PREFIX + name + " " + steps + " " + calls / steps + " " + bytes / steps);
+    }
+
+    /** Leaves out the calling thread, whose watchdog allocates in proportion to real time. */
+    private static long allocated() {
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        return threads.getTotalThreadAllocatedBytes() - threads.getCurrentThreadAllocatedBytes();
     }
 
     private static long steps(SimBody body) {

@@ -57,7 +57,8 @@ class LongRuns {
     }
 
     private static final class Counter implements IntConsumer {
-        int sum;
+        @SuppressWarnings("UnusedVariable") // Only the accesses matter.
+        private int sum;
 
         @Override
         public void accept(int value) {

@@ -106,11 +106,10 @@ class LongComputationTest {
     @Test
     void codeThatHasRunAloneIsDelayedLikeNewCode() {
         SimBody body = _ -> {
-            var setUp = new AtomicInteger();
-            for (int i = 0; i < 20_000; i++) {
-                setUp.incrementAndGet();
-            }
             var pair = new Pair();
+            for (int i = 0; i < 20_000; i++) {
+                pair.left.set(0);
+            }
             pair.increment(2_000);
             var reader = Thread.ofPlatform().start(() -> {
                 LockSupport.parkNanos(1_000_000);
