@@ -49,13 +49,13 @@ class CostTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            raft,        1, 1, 1
-            idle,        1, 1, 1
-            echo,        1, 1, 1
-            timers,      1, 1, 1
-            pool,        1, 1, 1
-            journal,     1, 1, 1
-            computation, 1, 1, 1
+            raft,        46739,   1579,  3180
+            idle,           56,   1174, 23155
+            echo,        34284,    919,   169
+            timers,      17448,    294,   152
+            pool,        30609,    389,   385
+            journal,      3250,   3260,  3813
+            computation,    88, 699440,  9900
             """)
     void staysWithinThreePercent(String program, long steps, long calls, long bytes) {
         var expected = new Cost(steps, calls, bytes);

@@ -49,16 +49,17 @@ class ResendTest {
     }
 
     /** Sends a message, and waits for its echo. */
-    private interface Call {
+    interface Call {
         void send(byte[] message) throws IOException;
     }
 
-    private enum Transport {
+    enum Transport {
         TCP {
             @Override
             void echo(Call onMessage) throws IOException {
                 try (var port = new ServerSocket(PORT); var socket = port.accept()) {
-                    for (byte[] message; (message = socket.getInputStream().readNBytes(LENGTH)).length > 0;) {
+                    var in = socket.getInputStream();
+                    for (byte[] message = in.readNBytes(LENGTH); message.length > 0; message = in.readNBytes(LENGTH)) {
                         onMessage.send(message);
                         socket.getOutputStream().write(message);
                     }
