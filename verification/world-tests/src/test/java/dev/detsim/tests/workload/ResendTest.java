@@ -44,7 +44,7 @@ class ResendTest {
     private final AtomicLong roundTrips = new AtomicLong();
 
     /** What the follower writes to its disk. */
-    private enum Storage {
+    enum Storage {
         NOTHING, ONLY_DURING_FAULTS, SOME_ENTRIES
     }
 
