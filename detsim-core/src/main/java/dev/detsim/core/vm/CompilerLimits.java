@@ -1,4 +1,4 @@
-package dev.detsim.core.run;
+package dev.detsim.core.vm;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * has paid. A small program gets about half of HotSpot's limits, which makes a warm seed a tenth to a third faster than the small limits do.
  * Those take over when the code cache shows that the program is large, because they save two fifths of the compile time.
  */
-final class CompilerLimits {
+public final class CompilerLimits {
     /** The size of the compiled code from which the small limits apply. */
     private static final long LARGE_BYTES = 40 << 20;
     private static final List<MemoryPoolMXBean> CODE_CACHE =
@@ -33,7 +33,7 @@ final class CompilerLimits {
     }
 
     /** Sets the limits before the first world. */
-    static synchronized void begin() {
+    public static synchronized void begin() {
         // The code that creates a lambda's object has 504 bytes. The hook at a method's entry adds three bytes, and a recursive method that
         // C1 no longer inlines needs much more stack.
         generous = Stream.of(new Limit("InlineSmallCode", 2_500, 1_500, 600), new Limit("FreqInlineSize", 325, 160, 70),
@@ -42,7 +42,7 @@ final class CompilerLimits {
     }
 
     /** Lowers the limits if that is due. Call it outside the worlds. */
-    static synchronized void review() {
+    public static synchronized void review() {
         if (!generous.isEmpty()
                 && CODE_CACHE.stream().mapToLong(pool -> pool.getUsage().getUsed()).sum() > LARGE_BYTES) {
             generous.forEach(limit -> DetsimVm.setNumber(limit.flag, limit.ofLarge));
