@@ -1,17 +1,23 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import java.lang.invoke.CallSite;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MutableCallSite;
+import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.ForceInline;
 import jdk.internal.vm.annotation.Stable;
 
 /** Follows a program for the search of error handling. Its methods run on the thread that causes the event, and may inject a fault there. */
 public abstract class DetsimObserver {
+    private static final Unsafe U = Unsafe.getUnsafe();
+    /** The hooks read this field directly, because a debugger's step would stop in the JDK's getter. */
+    private static final long TARGET = U.objectFieldOffset(CallSite.class, "target");
+
     /**
-     * Has the target {@link #off} until the first world of the JVM gets an observer. Both JIT compilers treat the target of a call site as a
-     * constant, so they leave the hooks out, and discard the code when the target changes. It is never invoked.
+     * Has the target {@link #off} until the first world of the JVM gets an observer. C2 treats the target of a call site as a constant, so
+     * it leaves the hooks out, and discards the code when the target changes. It is never invoked.
      */
     @Stable
     private static @Nullable MutableCallSite hooks;
@@ -47,7 +53,7 @@ public abstract class DetsimObserver {
     @ForceInline
     static @Nullable DetsimObserver current() {
         MutableCallSite site = hooks;
-        return site == null || site.getTarget() == off ? null : ofWorld();
+        return site == null || U.getReference(site, TARGET) == off ? null : ofWorld();
     }
 
     private static @Nullable DetsimObserver ofWorld() {

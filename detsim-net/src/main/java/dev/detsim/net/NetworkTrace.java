@@ -75,9 +75,7 @@ final class NetworkTrace implements Tap {
 
     @Override
     public void received(int station, int peer, long length) {
-        if (context.isRecording()) {
-            context.emit(Kind.NETWORK, station, () -> new Payload.Arrival(length, name(peer)));
-        }
+        context.emit(Kind.NETWORK, station, () -> new Payload.Arrival(length, name(peer)));
     }
 
     @Override

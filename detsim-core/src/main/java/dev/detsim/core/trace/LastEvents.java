@@ -13,13 +13,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The record that every run has in case it fails and does not repeat: all faults, starts and ends of processes, and for each node what
- * it printed and did last, apart from its use of the network and the disks. Most runs pass, so that what nodes do is put into words only when somebody asks.
+ * it printed and did last. Most runs pass, so that what nodes do is put into words only when somebody asks.
  */
 public final class LastEvents {
+    /** The events of devices are so frequent that only a short run keeps them. For a longer one, the replay collects them. */
+    private static final int MOST_OF_DEVICES = 500;
+
     private final List<Numbered> landmarks = new ArrayList<>();
     private final Rings printed = new Rings();
     private final Rings done = new Rings();
     private long count;
+    private int ofDevices;
 
     private record Numbered(long number, TraceEvent event) {
     }
@@ -64,8 +68,14 @@ public final class LastEvents {
         }
     }
 
+    /** Returns whether it still takes events of a kind. */
+    public boolean keeps(Kind kind) {
+        return ofDevices < MOST_OF_DEVICES || (kind != Kind.NETWORK && kind != Kind.DISK);
+    }
+
     /** Takes an event; its words may be asked for now or later. */
     public void add(long step, long nanos, String node, String thread, Kind kind, Supplier<Payload> detail) {
+        ofDevices += kind == Kind.NETWORK || kind == Kind.DISK ? 1 : 0;
         switch (kind) {
             case FAULT, PROCESS -> landmarks.add(
                     new Numbered(count++, new TraceEvent(step, nanos, node, thread, kind, detail.get(), Reach.NONE)));
@@ -80,6 +90,7 @@ public final class LastEvents {
     /** Those that were kept, in their order. */
     public Recording recording() {
         return new Recording(Stream.of(landmarks.stream(), printed.events(), done.events()).flatMap(events -> events)
+                .filter(numbered -> keeps(numbered.event.kind()))
                 .sorted(Comparator.comparingLong(Numbered::number)).map(Numbered::event).toList(), count, Folds.NONE);
     }
 }

@@ -246,8 +246,10 @@ final class DiskEffects {
         world.fold(Kind.DISK, from, start, n);
         world.count("disk writes", 1);
         world.count("disk bytes", n);
-        world.emit(Kind.DISK, () -> new DiskCall(Effect.FILE, "write " + n + (n == 1 ? " byte to " : " bytes to ")
-                + file.name() + " (size now " + file.inode().size() + ")", pathOf(file)));
+        long size = file.inode().size();
+        world.emit(Kind.DISK, () -> new DiskCall(Effect.FILE,
+                "write " + n + (n == 1 ? " byte to " : " bytes to ") + file.name() + " (size now " + size + ")",
+                pathOf(file)));
     }
 
     /** Marks an fsync. */

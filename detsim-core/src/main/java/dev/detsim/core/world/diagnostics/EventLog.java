@@ -58,9 +58,9 @@ public final class EventLog {
         return recorder != null && !closed;
     }
 
-    /** Returns whether it takes events of a kind. Those of devices are so frequent that only a recorded run, such as a replay, keeps them. */
+    /** Returns whether it takes events of a kind, so that a caller can save their creation. */
     public boolean keeps(Kind kind) {
-        return !closed && (recorder != null || (kind != Kind.NETWORK && kind != Kind.DISK));
+        return !closed && (recorder != null || latest.keeps(kind));
     }
 
     /** Returns whether the run keeps a history for a causal chain, and has not ended. */
