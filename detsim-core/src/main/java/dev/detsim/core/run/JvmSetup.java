@@ -63,11 +63,18 @@ final class JvmSetup {
         if (!DetsimVm.setFlag("OmitStackTraceInFastThrow", false)) {
             throw new IllegalStateException("this VM has no flag OmitStackTraceInFastThrow: detsim needs HotSpot");
         }
-        CompilerLimits.begin();
+        tuneCompiler();
         DetsimStack.install(StackProbe::define);
         DetsimAccessPoints.warmUp();
-        DetsimObserver.install();
         WorldSurroundings.install();
+    }
+
+    /** Linking a method handle hashes a locked class, which detsim cannot do with stack locks. Such a JVM is refused anyway. */
+    private static void tuneCompiler() {
+        if (!LOCKS_ON_STACK) {
+            CompilerLimits.begin();
+            DetsimObserver.install();
+        }
     }
 
     /**

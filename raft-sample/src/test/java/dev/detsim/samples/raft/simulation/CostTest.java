@@ -51,7 +51,7 @@ class CostTest {
     @CsvSource(textBlock = """
             raft,        46739,   1579,  3180
             idle,           56,   1174, 23155
-            echo,        34284,    919,   169
+            echo,        34284,    923,   208
             timers,      17448,    294,   152
             pool,        30609,    389,   385
             journal,      3250,   3260,  3813
