@@ -12,7 +12,6 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.RunStatus;
-import dev.detsim.core.vm.CompilerLimits;
 import dev.detsim.core.vm.Unblocker;
 import dev.detsim.core.world.World;
 import dev.detsim.core.world.diagnostics.HeapWatch;
@@ -72,7 +71,6 @@ final class WorldRun {
         }
         Secrets.learnAll(System.getProperties());
         JvmSetup.prepare();
-        CompilerLimits.review();
         WarmUpWorld.check();
         return new WorldRun(options, HostedBody.hostOf(body), node -> HostedBody.prepare(body, node))
                 .run(DetsimAgentHooks.hasOpenTelemetry ? WorldRun::refuseOpenTelemetry : body);
