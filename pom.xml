@@ -43,6 +43,9 @@
     <maven.compiler.release>25</maven.compiler.release>
     <java17.sources>none</java17.sources>
     <java17.phase>none</java17.phase>
+    <!-- A module that bundles libraries sets this, lists the plugins jar, build-helper and shade in that order, and sets bundle.artifacts,
+         their package bundle.from, and its new name bundle.to. -->
+    <bundle.phase>none</bundle.phase>
     <!-- Only the profile "lint" runs the linters and checks the format. -->
     <lint>-XDlint=off</lint>
     <lint.phase>none</lint.phase>
@@ -231,7 +234,24 @@
             </archive>
           </configuration>
         </plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId><version>3.6.2</version></plugin>
+        <plugin>
+          <groupId>org.apache.maven.plugins</groupId>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
+          <executions><execution><id>shade</id><phase>process-classes</phase><goals><goal>shade</goal></goals></execution></executions>
+          <configuration>
+            <skip>${bundled}</skip>
+            <createDependencyReducedPom>false</createDependencyReducedPom>
+            <artifactSet><includes><include>${bundle.artifacts}</include></includes></artifactSet>
+            <relocations><relocation><pattern>${bundle.from}</pattern><shadedPattern>${bundle.to}</shadedPattern></relocation></relocations>
+            <filters>
+              <filter>
+                <artifact>${bundle.artifacts}</artifact>
+                <excludes><exclude>**/*-info.class</exclude><exclude>**/*.txt</exclude><exclude>META-INF/**</exclude></excludes>
+              </filter>
+            </filters>
+          </configuration>
+        </plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <!-- Version 3.9 prints two warnings in every module, because it deprecates bsh-property. -->
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.2</version></plugin>
@@ -329,6 +349,20 @@
                   marker.delete();
                 }
               ]]></source>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- A jar that has its libraries was up to date. Written once more, it would make other modules compile again. -->
+            <id>bundled</id>
+            <phase>${bundle.phase}</phase>
+            <goals><goal>bsh-property</goal></goals>
+            <configuration>
+              <source>
+                jar = new java.util.jar.JarFile(project.getArtifact().getFile());
+                bundled = String.valueOf(jar.getEntry("${bundle.to}/".replace('.', '/')) != null);
+                jar.close();
+              </source>
+              <properties><property>bundled</property></properties>
             </configuration>
           </execution>
         </executions>

@@ -11,6 +11,12 @@
   <artifactId>detsim-agent</artifactId>
   <name>detsim-agent</name>
   <description>Java agent that rewrites JDK and application classes so that they can be simulated</description>
+  <properties>
+    <bundle.phase>process-classes</bundle.phase>
+    <bundle.artifacts>org.ow2.asm:*</bundle.artifacts>
+    <bundle.from>org.objectweb.asm</bundle.from>
+    <bundle.to>dev.detsim.agent.asm</bundle.to>
+  </properties>
 
   <dependencies>
     <!-- For the order of the build: its classes are copied into the jar. -->
@@ -131,63 +137,8 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- A jar that has ASM was up to date. Written once more, it would make every other module compile again. -->
-            <id>agent.shaded</id>
-            <phase>process-classes</phase>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source>
-                jar = new java.util.jar.JarFile(project.getArtifact().getFile());
-                agent.shaded = String.valueOf(jar.getEntry("dev/detsim/agent/asm/ClassReader.class") != null);
-                jar.close();
-              </source>
-              <properties><property>agent.shaded</property></properties>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>shade</id>
-            <phase>process-classes</phase>
-            <goals><goal>shade</goal></goals>
-            <configuration>
-              <skip>${agent.shaded}</skip>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <includes>
-                  <include>org.ow2.asm:asm</include>
-                  <include>org.ow2.asm:asm-tree</include>
-                  <include>org.ow2.asm:asm-analysis</include>
-                </includes>
-              </artifactSet>
-              <relocations>
-                <relocation>
-                  <pattern>org.objectweb.asm</pattern>
-                  <shadedPattern>dev.detsim.agent.asm</shadedPattern>
-                </relocation>
-              </relocations>
-              <filters>
-                <filter>
-                  <artifact>org.ow2.asm:asm*</artifact>
-                  <excludes>
-                    <exclude>module-info.class</exclude>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                  </excludes>
-                </filter>
-              </filters>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId></plugin>
     </plugins>
   </build>
 </project>

@@ -26,7 +26,7 @@
           <execution>
             <!-- For production code that is a module. The rest of detsim is not, and sees a class path. -->
             <id>module</id>
-            <phase>process-classes</phase>
+            <phase>compile</phase>
             <goals><goal>compile</goal></goals>
             <configuration>
               <compileSourceRoots>
@@ -36,6 +36,12 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <!-- So early that "mvn test" can minimize detsim-net, which needs its dependencies as jars. -->
+        <executions><execution><id>default-jar</id><phase>process-classes</phase></execution></executions>
       </plugin>
     </plugins>
   </build>

@@ -38,6 +38,8 @@
             <manifestEntries><Automatic-Module-Name>dev.detsim.core</Automatic-Module-Name></manifestEntries>
           </archive>
         </configuration>
+        <!-- So early that "mvn test" can minimize detsim-net, which needs its dependencies as jars. -->
+        <executions><execution><id>default-jar</id><phase>process-classes</phase></execution></executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -11,9 +11,19 @@
   <artifactId>detsim-net</artifactId>
   <name>detsim-net</name>
   <description>Simulated network and name resolution</description>
+  <properties>
+    <bundle.phase>process-classes</bundle.phase>
+    <bundle.artifacts>*commons*:commons-*</bundle.artifacts>
+    <bundle.from>org.apache.commons</bundle.from>
+    <bundle.to>dev.detsim.net.commons</bundle.to>
+  </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-hooks</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId></dependency>
+    <!-- Snappy and LZ4 without native code or sun.misc.Unsafe. The jar bundles the classes that they need, under another package name. -->
+    <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version><optional>true</optional></dependency>
+    <dependency><groupId>commons-io</groupId><artifactId>commons-io</artifactId><version>2.22.0</version><optional>true</optional></dependency>
+    <dependency><groupId>commons-codec</groupId><artifactId>commons-codec</artifactId><version>1.23.0</version><optional>true</optional></dependency>
     <dependency><groupId>org.jspecify</groupId><artifactId>jspecify</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><scope>test</scope></dependency>
@@ -29,6 +39,16 @@
             <manifestEntries><Automatic-Module-Name>dev.detsim.net</Automatic-Module-Name></manifestEntries>
           </archive>
         </configuration>
+        <executions>
+          <!-- So early that "mvn test" in other modules has the jar with its libraries. -->
+          <execution><id>default-jar</id><phase>process-classes</phase></execution>
+        </executions>
+      </plugin>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration><minimizeJar>true</minimizeJar></configuration>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

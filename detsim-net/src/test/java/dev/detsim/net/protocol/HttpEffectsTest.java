@@ -115,7 +115,7 @@ class HttpEffectsTest {
 
     @Property(seed = "2", tries = 300)
     void malformedCompressedBytesNeverThrow(@ForAll byte[] bytes) {
-        var frame = ByteBuffer.allocate(11 + bytes.length).putInt(0x04224d18).put(new byte[3])
+        var frame = ByteBuffer.allocate(11 + bytes.length).put(DecompressionTest.LZ4_HEADER)
                 .putInt(Integer.reverseBytes(bytes.length)).put(bytes).flip();
         assertThat(Stream.of(Decompression.gzip(ByteBuffer.wrap(bytes)), Decompression.zlib(ByteBuffer.wrap(bytes)),
                 Decompression.snappy(ByteBuffer.wrap(bytes)), Decompression.lz4(frame)))
