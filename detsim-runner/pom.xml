@@ -14,7 +14,7 @@
   <properties>
     <!-- The public API. -->
     <javadoc.files>dev/detsim/runner/*.java</javadoc.files>
-    <java17.sources>dev/detsim/runner/command/*.java,dev/detsim/runner/json/*.java,dev/detsim/runner/launch/*.java,dev/detsim/runner/names/*.java,dev/detsim/runner/progress/*.java,dev/detsim/runner/summary/*.java,dev/detsim/runner/tuning/*.java,dev/detsim/runner/upgrade/*.java</java17.sources>
+    <java17.sources>dev/detsim/runner/common/exchange/*.java,dev/detsim/runner/common/plugin/*.java,dev/detsim/runner/jvm/launch/*.java,dev/detsim/runner/output/table/*.java</java17.sources>
     <java17.phase>compile</java17.phase>
   </properties>
   <dependencies>

@@ -62,11 +62,7 @@
               <sources>
                 <source>../../detsim-agent/src/entry/java/dev/detsim/agent/option</source>
                 <source>../../detsim-core/src/main/java/dev/detsim/core/secret</source>
-                <source>../../detsim-runner/src/main/java/dev/detsim/runner/command</source>
-                <source>../../detsim-runner/src/main/java/dev/detsim/runner/names</source>
-                <source>../../detsim-runner/src/main/java/dev/detsim/runner/progress</source>
-                <source>../../detsim-runner/src/main/java/dev/detsim/runner/tuning</source>
-                <source>../../detsim-runner/src/main/java/dev/detsim/runner/upgrade</source>
+                <source>../../detsim-runner/src/main/java/dev/detsim/runner/common/plugin</source>
               </sources>
             </configuration>
           </execution>

@@ -7,7 +7,7 @@ import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.time.StartDate;
 import dev.detsim.runner.option.StartTime;
 import dev.detsim.runner.plan.Defaults;
-import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.plan.Seeds;
 import java.io.Serializable;
 import java.lang.reflect.Proxy;
 import java.time.Duration;

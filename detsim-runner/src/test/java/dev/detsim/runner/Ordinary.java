@@ -1,7 +1,7 @@
 package dev.detsim.runner;
 
 import dev.detsim.SimBody;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.util.Optional;
 
 /** A class of plain tests that does nothing. */

@@ -1,7 +1,7 @@
 package dev.detsim.runner;
 
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.jvm.Replays;
-import dev.detsim.runner.sweep.Subject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

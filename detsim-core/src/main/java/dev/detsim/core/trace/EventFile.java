@@ -13,7 +13,7 @@ import java.util.Locale;
 /** A real file that gets all events of a run: a picture if its name ends in {@code .html}, else a table. */
 final class EventFile {
     /** Found by name, because a service loader would open each jar of the class path. */
-    private static final String VIEWER = "dev.detsim.runner.viewer.EventPicture";
+    private static final String VIEWER = "dev.detsim.runner.output.viewer.EventPicture";
     private final Path path;
     private final EventFormat format;
     private final BufferedWriter out;

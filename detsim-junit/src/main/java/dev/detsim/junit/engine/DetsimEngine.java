@@ -1,9 +1,9 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.junit.extension.Requirements;
-import dev.detsim.runner.launch.TestHost;
-import dev.detsim.runner.launch.TestHosts;
-import dev.detsim.runner.names.StoredOptions;
+import dev.detsim.runner.common.plugin.StoredOptions;
+import dev.detsim.runner.jvm.launch.TestHost;
+import dev.detsim.runner.jvm.launch.TestHosts;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.common.plugin.OptionValues;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

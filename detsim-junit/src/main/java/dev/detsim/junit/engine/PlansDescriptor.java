@@ -1,6 +1,6 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.runner.launch.TestHost;
+import dev.detsim.runner.jvm.launch.TestHost;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.platform.commons.support.ReflectionSupport;

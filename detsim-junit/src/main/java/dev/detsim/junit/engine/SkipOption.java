@@ -1,8 +1,8 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.junit.extension.Requirements;
-import dev.detsim.runner.launch.GradleWorker;
-import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.common.plugin.OptionValues;
+import dev.detsim.runner.jvm.launch.GradleWorker;
 import java.util.List;
 import java.util.Map;
 import org.junit.platform.engine.ConfigurationParameters;

@@ -5,7 +5,7 @@ import dev.detsim.junit.engine.DetsimEngine;
 import dev.detsim.junit.engine.SimulationFilter;
 import dev.detsim.junit.engine.SkipOption;
 import dev.detsim.junit.extension.Requirements;
-import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.jvm.launch.GradleWorker;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.detsim.junit.entry;
 
-import dev.detsim.runner.launch.ProofLedger;
-import dev.detsim.runner.launch.ProofLedger.Entry;
-import dev.detsim.runner.launch.ProofLedger.State;
+import dev.detsim.runner.jvm.launch.ProofLedger;
+import dev.detsim.runner.jvm.launch.ProofLedger.Entry;
+import dev.detsim.runner.jvm.launch.ProofLedger.State;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

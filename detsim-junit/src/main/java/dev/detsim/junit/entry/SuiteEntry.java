@@ -4,7 +4,7 @@ import dev.detsim.agent.AgentException;
 import dev.detsim.agent.JdkVersion;
 import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.junit.extension.Requirements;
-import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.jvm.launch.GradleWorker;
 import java.lang.reflect.InvocationTargetException;
 import java.util.HashMap;
 import java.util.Map;

@@ -4,7 +4,7 @@ import dev.detsim.Sim;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.world.Containers;
-import dev.detsim.runner.executor.Refusals;
+import dev.detsim.runner.run.Refusals;
 import java.util.Set;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterTestExecutionCallback;

@@ -9,7 +9,7 @@ import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.StartTime;
 import dev.detsim.runner.plan.Defaults;
-import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.plan.Seeds;
 import java.util.Arrays;
 import java.util.Optional;
 

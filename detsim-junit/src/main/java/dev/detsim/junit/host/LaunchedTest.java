@@ -4,7 +4,7 @@ import dev.detsim.SimBody;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.junit.engine.Simulations;
 import dev.detsim.junit.engine.TestClass;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -16,14 +16,14 @@ import dev.detsim.junit.Simulation;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.junit.extension.CoverageCheck;
 import dev.detsim.junit.extension.InputSurvey;
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.plan.PropertyRules;
+import dev.detsim.runner.plan.Seeds;
 import dev.detsim.runner.plan.Surroundings;
-import dev.detsim.runner.sweep.Seeds;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.run.Tally;
 import java.util.Map;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package dev.detsim.junit.host;
 
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.runner.jvm.ReplayOrder;
-import dev.detsim.runner.launch.TestHost;
+import dev.detsim.runner.jvm.launch.TestHost;
 import dev.detsim.runner.plan.Surroundings;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.detsim.junit.host;
 
 import dev.detsim.agent.ClassFileReader;
-import dev.detsim.runner.launch.TestClassPath;
+import dev.detsim.runner.jvm.launch.TestClassPath;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.List;

@@ -7,7 +7,7 @@ import dev.detsim.core.run.Worlds;
 import dev.detsim.junit.engine.SimulatedTest;
 import dev.detsim.junit.engine.Simulations;
 import dev.detsim.junit.extension.Aborts;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;

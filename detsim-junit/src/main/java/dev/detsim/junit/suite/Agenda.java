@@ -1,7 +1,7 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.session.SubjectRunner;
-import dev.detsim.runner.sweep.Subject;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;

@@ -1,11 +1,11 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.finding.Check;
 import dev.detsim.runner.finding.KnownFailure;
+import dev.detsim.runner.finding.TestOutcome;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.finding.TestResult;
 import dev.detsim.runner.search.TestIndex;
-import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.TestRecord;
-import dev.detsim.runner.verdict.TestResult;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;

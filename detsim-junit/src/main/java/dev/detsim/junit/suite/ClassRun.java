@@ -3,11 +3,11 @@ package dev.detsim.junit.suite;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.core.trace.CounterNames;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.finding.TestOutcome;
+import dev.detsim.runner.finding.TestResult;
 import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.session.TestSession;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.TestResult;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.core.build.PerBuild;
-import dev.detsim.runner.launch.TestClassPath;
+import dev.detsim.runner.jvm.launch.TestClassPath;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,9 +1,9 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.runner.launch.BuildMemory;
-import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.finding.TestResult;
+import dev.detsim.runner.jvm.launch.BuildMemory;
+import dev.detsim.runner.jvm.launch.GradleWorker;
 import dev.detsim.runner.search.TestIndex;
-import dev.detsim.runner.verdict.TestResult;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

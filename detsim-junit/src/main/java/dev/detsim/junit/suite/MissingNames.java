@@ -3,7 +3,7 @@ package dev.detsim.junit.suite;
 import dev.detsim.agent.ClassFileReader;
 import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.names.Spelling;
+import dev.detsim.runner.common.plugin.Spelling;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import dev.detsim.SimBody;
 import dev.detsim.core.run.HostedBody;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.junit.host.WorldLauncher;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.Node;
 import dev.detsim.core.process.Region;
-import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.jvm.launch.JvmArguments;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;

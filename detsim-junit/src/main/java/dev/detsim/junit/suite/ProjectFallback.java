@@ -1,8 +1,8 @@
 package dev.detsim.junit.suite;
 
+import dev.detsim.runner.finding.TestRecord;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.ProjectResult;
-import dev.detsim.runner.verdict.TestRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

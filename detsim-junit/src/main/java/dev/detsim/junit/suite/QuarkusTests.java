@@ -4,7 +4,7 @@ import dev.detsim.EscapeError;
 import dev.detsim.core.build.PerBuild;
 import dev.detsim.junit.extension.Requirements;
 import dev.detsim.junit.host.ForeignClasses;
-import dev.detsim.runner.executor.Refusals;
+import dev.detsim.runner.run.Refusals;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

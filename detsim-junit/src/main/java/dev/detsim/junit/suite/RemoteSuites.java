@@ -3,10 +3,10 @@ package dev.detsim.junit.suite;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.agent.AgentException;
-import dev.detsim.runner.launch.PluginDaemon;
-import dev.detsim.runner.launch.RelayedThrowable;
-import dev.detsim.runner.launch.TestHost;
-import dev.detsim.runner.launch.Work;
+import dev.detsim.runner.jvm.launch.PluginDaemon;
+import dev.detsim.runner.jvm.launch.RelayedThrowable;
+import dev.detsim.runner.jvm.launch.TestHost;
+import dev.detsim.runner.jvm.launch.Work;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.runner.launch.TestHost;
-import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.TestResult;
+import dev.detsim.runner.finding.TestOutcome;
+import dev.detsim.runner.finding.TestResult;
+import dev.detsim.runner.jvm.launch.TestHost;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.detsim.junit.suite;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.runner.sweep.SharingSubject;
+import dev.detsim.runner.common.SharingSubject;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

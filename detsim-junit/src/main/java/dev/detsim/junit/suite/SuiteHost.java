@@ -2,7 +2,7 @@ package dev.detsim.junit.suite;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.detsim.runner.launch.TestHost;
+import dev.detsim.runner.jvm.launch.TestHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.detsim.junit.suite;
 
 import dev.detsim.runner.jvm.Codec;
-import dev.detsim.runner.launch.RelayedThrowable;
+import dev.detsim.runner.jvm.launch.RelayedThrowable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.detsim.junit.engine;
 
 import dev.detsim.junit.host.SimulationHost;
+import dev.detsim.runner.common.SeedRunner;
 import dev.detsim.runner.jvm.Replays;
-import dev.detsim.runner.launch.BuildStart;
+import dev.detsim.runner.jvm.launch.BuildStart;
 import dev.detsim.runner.plan.Surroundings;
-import dev.detsim.runner.sweep.SeedRunner;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

@@ -3,7 +3,7 @@ package dev.detsim.junit.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.Simulator;
-import dev.detsim.runner.sweep.Variety;
+import dev.detsim.runner.run.Variety;
 import dev.detsim.tests.budget.BudgetSamples;
 import dev.detsim.tests.budget.LateConditionSample;
 import dev.detsim.tests.sharing.SharesJvms;

@@ -6,9 +6,9 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.trace.Recording;
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
-import dev.detsim.runner.sweep.Subject;
 import dev.detsim.tests.junit.Samples;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import static org.junit.platform.testkit.engine.EventConditions.test;
 import static org.junit.platform.testkit.engine.TestExecutionResultConditions.message;
 
 import dev.detsim.junit.Calls;
-import dev.detsim.runner.sweep.SeedRunner;
+import dev.detsim.runner.common.SeedRunner;
 import dev.detsim.tests.junit.Samples;
 import dev.detsim.tests.junit.scan.ScannedSample;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.detsim.core.trace.Folds;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.core.trace.TraceEvent;
-import dev.detsim.runner.sweep.SeedRunner;
+import dev.detsim.runner.common.SeedRunner;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;

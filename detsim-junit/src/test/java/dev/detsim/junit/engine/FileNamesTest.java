@@ -6,7 +6,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
 import dev.detsim.junit.host.SimulationMethod;
-import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.common.FileNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.junit.host.ReplayMain;
+import dev.detsim.runner.common.Deadline;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.session.SubjectRunner;
-import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.tests.junit.SeveralTests;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.detsim.junit.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.common.plugin.OptionValues;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.detsim.junit.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.launch.TestHost;
+import dev.detsim.runner.jvm.launch.TestHost;
 import dev.detsim.tests.junit.Samples;
 import java.util.List;
 import java.util.function.BooleanSupplier;

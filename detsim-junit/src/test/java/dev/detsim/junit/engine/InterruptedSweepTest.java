@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.Sim;
-import dev.detsim.runner.fix.EarlierReport;
-import dev.detsim.runner.report.ReportFile;
+import dev.detsim.runner.output.ReportFile;
+import dev.detsim.runner.session.EarlierReport;
 import dev.detsim.runner.sweep.LostSeed;
 import dev.detsim.tests.junit.Samples;
 import java.io.IOException;

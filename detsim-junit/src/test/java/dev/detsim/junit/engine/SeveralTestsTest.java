@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.junit.host.ReplayMain;
+import dev.detsim.runner.finding.TestOutcome;
+import dev.detsim.runner.finding.TestResult;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.session.SubjectRunner;
-import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.TestResult;
 import dev.detsim.tests.junit.SeveralTests;
 import java.util.LinkedHashMap;
 import java.util.Map;

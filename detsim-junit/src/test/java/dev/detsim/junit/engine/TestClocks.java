@@ -1,6 +1,6 @@
 package dev.detsim.junit.engine;
 
-import dev.detsim.runner.sweep.RealClocks;
+import dev.detsim.runner.common.RealClocks;
 import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicLong;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
 import dev.detsim.RunResult;
-import dev.detsim.runner.json.Json;
+import dev.detsim.runner.common.exchange.Json;
 import dev.detsim.tests.junit.Samples;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.detsim.junit.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.detsim.runner.launch.ProofLedger;
+import dev.detsim.runner.jvm.launch.ProofLedger;
 import java.util.List;
 import java.util.Properties;
 import java.util.stream.Stream;

@@ -3,7 +3,7 @@ package dev.detsim.tests.junit;
 import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import org.opentest4j.TestAbortedException;

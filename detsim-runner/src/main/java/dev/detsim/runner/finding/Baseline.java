@@ -1,7 +1,7 @@
 package dev.detsim.runner.finding;
 
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.common.FileNames;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package dev.detsim.runner.finding;
 
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.secret.Secrets;
-import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.common.FileNames;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.detsim.runner.finding;
 
-import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.common.FileNames;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import dev.detsim.Race;
 import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.symptom.SymptomRules;
-import dev.detsim.runner.coverage.Check;
 import dev.detsim.runner.sweep.LostSeed;
 import java.util.ArrayList;
 import java.util.Comparator;

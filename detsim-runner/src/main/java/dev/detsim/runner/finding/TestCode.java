@@ -1,6 +1,6 @@
 package dev.detsim.runner.finding;
 
-import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.common.FileNames;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;

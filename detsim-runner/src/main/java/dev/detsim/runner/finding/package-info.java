@@ -1,5 +1,9 @@
 /**
- * Findings, their store, and the baseline that excuses them. A finding is one bug, so this package also decides whether two failures are the same.
+ * What the runs of a test have shown: its findings, its coverage, the baseline that excuses findings, and the
+ * {@link dev.detsim.runner.finding.Judge} of its verdict. This package starts no run. It names a finding in a few lines, and gives the command that
+ * reproduces it; whole reports belong to {@code output}.
+ *
+ * <p>A finding is one bug, so this package also decides whether two failures are the same.
  * {@link dev.detsim.runner.finding.FailureIdentity} has every such rule.
  *
  * <h2>The same failure of one test</h2>

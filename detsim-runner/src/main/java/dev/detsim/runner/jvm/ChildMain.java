@@ -7,7 +7,7 @@ import dev.detsim.core.run.RewrittenClasses;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.CauseChain;
 import dev.detsim.core.world.diagnostics.Causes;
-import dev.detsim.runner.tuning.JvmTuning;
+import dev.detsim.runner.common.plugin.JvmTuning;
 import java.io.IOException;
 import java.net.UnixDomainSocketAddress;
 import java.nio.channels.SocketChannel;

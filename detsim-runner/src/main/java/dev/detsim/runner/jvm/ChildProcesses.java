@@ -1,8 +1,8 @@
 package dev.detsim.runner.jvm;
 
-import dev.detsim.runner.launch.JvmArguments;
-import dev.detsim.runner.launch.MemoryLimit;
-import dev.detsim.runner.launch.NativeEncoding;
+import dev.detsim.runner.jvm.launch.JvmArguments;
+import dev.detsim.runner.jvm.launch.MemoryLimit;
+import dev.detsim.runner.jvm.launch.NativeEncoding;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.StandardProtocolFamily;

@@ -3,7 +3,6 @@ package dev.detsim.runner.jvm;
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
 import dev.detsim.core.secret.Secrets;
-import dev.detsim.runner.compare.Outlines;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;

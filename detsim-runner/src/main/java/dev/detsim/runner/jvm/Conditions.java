@@ -1,7 +1,7 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.core.world.diagnostics.WaitsForDebugger;
-import dev.detsim.runner.tuning.JvmTuning;
+import dev.detsim.runner.common.plugin.JvmTuning;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.detsim.runner.jvm;
 
-import dev.detsim.runner.sweep.RealClocks;
+import dev.detsim.runner.common.RealClocks;
 import java.util.OptionalLong;
 
 /**

@@ -3,8 +3,8 @@ package dev.detsim.runner.jvm;
 import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.runner.sweep.SeedRunner;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.SeedRunner;
+import dev.detsim.runner.common.Subject;
 import java.util.Comparator;
 import java.util.List;
 

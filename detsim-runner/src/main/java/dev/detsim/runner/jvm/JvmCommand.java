@@ -1,9 +1,9 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.core.run.EarlyClasses;
-import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.common.plugin.JvmTuning;
+import dev.detsim.runner.jvm.launch.JvmArguments;
 import dev.detsim.runner.option.Knob;
-import dev.detsim.runner.tuning.JvmTuning;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.core.build.PerBuild;
-import dev.detsim.runner.launch.JvmArguments;
-import dev.detsim.runner.launch.NativeEncoding;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.upgrade.ProjectJvm;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.common.plugin.ProjectJvm;
+import dev.detsim.runner.jvm.launch.JvmArguments;
+import dev.detsim.runner.jvm.launch.NativeEncoding;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;

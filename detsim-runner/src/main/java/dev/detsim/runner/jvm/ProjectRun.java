@@ -2,12 +2,12 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.option.OptionLookup;
-import dev.detsim.runner.launch.JvmArguments;
-import dev.detsim.runner.launch.NativeEncoding;
+import dev.detsim.runner.common.PlainLaunch;
+import dev.detsim.runner.common.plugin.JvmOptions;
+import dev.detsim.runner.common.plugin.ProjectJvm;
+import dev.detsim.runner.jvm.launch.JvmArguments;
+import dev.detsim.runner.jvm.launch.NativeEncoding;
 import dev.detsim.runner.sweep.FailureKind;
-import dev.detsim.runner.sweep.PlainLaunch;
-import dev.detsim.runner.upgrade.JvmOptions;
-import dev.detsim.runner.upgrade.ProjectJvm;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.File;

@@ -1,8 +1,8 @@
 package dev.detsim.runner.jvm;
 
 import dev.detsim.core.run.EarlyClasses;
-import dev.detsim.runner.launch.NativeEncoding;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.jvm.launch.NativeEncoding;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;

@@ -1,10 +1,10 @@
 package dev.detsim.runner.jvm;
 
-import dev.detsim.runner.command.Shell;
-import dev.detsim.runner.launch.JvmArguments;
-import dev.detsim.runner.launch.NativeEncoding;
-import dev.detsim.runner.sweep.FileNames;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.FileNames;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.common.plugin.Shell;
+import dev.detsim.runner.jvm.launch.JvmArguments;
+import dev.detsim.runner.jvm.launch.NativeEncoding;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 
 /** A JVM that runs seeds, several at once if it is asked to. */
 public interface SeedProcess extends AutoCloseable {

@@ -2,7 +2,7 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.detsim.runner.jvm;
 
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

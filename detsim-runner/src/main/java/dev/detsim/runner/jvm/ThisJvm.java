@@ -1,6 +1,6 @@
 package dev.detsim.runner.jvm;
 
-import dev.detsim.runner.launch.TestClassPath;
+import dev.detsim.runner.jvm.launch.TestClassPath;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.security.CodeSource;

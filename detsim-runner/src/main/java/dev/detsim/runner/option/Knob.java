@@ -1,7 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.agent.option.OptionLookup;
-import dev.detsim.runner.names.NameCheck;
+import dev.detsim.runner.common.plugin.NameCheck;
 
 /**
  * A setting that can be changed from outside. It is one name: a configuration parameter of the JUnit Platform, which

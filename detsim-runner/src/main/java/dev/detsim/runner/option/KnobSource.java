@@ -1,7 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.agent.option.OptionLookup;
-import dev.detsim.runner.names.NameCheck;
+import dev.detsim.runner.common.plugin.NameCheck;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,4 +1,4 @@
-/** What can be set from outside: names, forms, values. */
+/** The options: their names, syntax and sources, and the parsed {@link dev.detsim.runner.option.Settings} that all later stages read. */
 @NullMarked
 package dev.detsim.runner.option;
 

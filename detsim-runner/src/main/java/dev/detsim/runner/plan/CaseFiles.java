@@ -1,6 +1,6 @@
 package dev.detsim.runner.plan;
 
-import dev.detsim.runner.sweep.FileNames;
+import dev.detsim.runner.common.FileNames;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;

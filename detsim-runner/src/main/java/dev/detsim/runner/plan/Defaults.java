@@ -5,7 +5,6 @@ import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.StartTime;
-import dev.detsim.runner.sweep.Seeds;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -7,25 +7,20 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.run.JvmOptions;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.common.plugin.JvmTuning;
 import dev.detsim.runner.jvm.AssertionStatus;
 import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.Fingerprint;
+import dev.detsim.runner.jvm.Fingerprints;
 import dev.detsim.runner.jvm.Forks;
 import dev.detsim.runner.jvm.SeedProcesses;
+import dev.detsim.runner.jvm.VisibleProperties;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Searches;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.report.Failure;
-import dev.detsim.runner.report.FailureReport;
-import dev.detsim.runner.report.Fingerprint;
-import dev.detsim.runner.report.Fingerprints;
-import dev.detsim.runner.report.VisibleProperties;
-import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.LostSeed;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.sweep.SweepPlan;
-import dev.detsim.runner.tuning.JvmTuning;
 import java.util.Collections;
-import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -78,18 +73,6 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
     public Fingerprint fingerprint() {
         return Fingerprints.of(subject.type(), around.system())
                 .with(VisibleProperties.of(around.system(), subject.isOrdinary()));
-    }
-
-    /** Returns the writer of its failure reports. */
-    public FailureReport reportWriter() {
-        return new FailureReport(around.tool(), fingerprint(), settings, around.replays());
-    }
-
-    /** Returns a failing run of this trial, given the other failing seeds that its report mentions. */
-    public Failure failure(RunResult run, List<RunResult> others) {
-        var date = plan.options(run.seed()).plan().date();
-        return new Failure(subject, run, others,
-                Optional.of(date).filter(_ -> run.recording().dated() || LostSeed.is(run)));
     }
 
     /** Runs its body in this JVM. */

@@ -1,6 +1,6 @@
 package dev.detsim.runner.search;
 
-import dev.detsim.runner.coverage.Coverage;
+import dev.detsim.runner.finding.Coverage;
 import java.util.List;
 import java.util.Optional;
 

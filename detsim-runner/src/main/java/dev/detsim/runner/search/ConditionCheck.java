@@ -1,16 +1,13 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.core.trace.CounterNames;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.coverage.StopReason;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
+import dev.detsim.runner.finding.StopReason;
+import dev.detsim.runner.finding.TestRecord;
 import dev.detsim.runner.plan.PropertyRules;
-import dev.detsim.runner.report.IneffectiveFaults;
-import dev.detsim.runner.report.NeverHeld;
-import dev.detsim.runner.report.ThrowingOperations;
-import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.TimeShare;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.core.plan.PlanResult;
-import dev.detsim.runner.corpus.Corpus;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
+import dev.detsim.runner.plan.Corpus;
 import dev.detsim.runner.plan.Planner;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.run.Runs;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;

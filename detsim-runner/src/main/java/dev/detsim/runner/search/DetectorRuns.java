@@ -2,10 +2,10 @@ package dev.detsim.runner.search;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.common.Deadline;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.sweep.Deadline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorCompletionService;

@@ -4,24 +4,25 @@ import static java.util.Objects.requireNonNull;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.runner.compare.Outlines;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.coverage.StopReason;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
+import dev.detsim.runner.finding.StopReason;
 import dev.detsim.runner.jvm.Conditions;
+import dev.detsim.runner.jvm.Divergence;
 import dev.detsim.runner.jvm.Forks;
-import dev.detsim.runner.plan.Sides;
+import dev.detsim.runner.jvm.Outlines;
+import dev.detsim.runner.plan.SweepPlan;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.report.CheckReport;
-import dev.detsim.runner.report.Summary;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.Sides;
+import dev.detsim.runner.run.Sweep;
 import dev.detsim.runner.sweep.LostSeed;
-import dev.detsim.runner.sweep.Sweep;
-import dev.detsim.runner.sweep.SweepPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 
 /** Replays seeds in other JVMs, with other collectors and compilers and under load, the last seed first. The first difference ends it. */
 public final class DeterminismCheck implements Search {
@@ -32,10 +33,25 @@ public final class DeterminismCheck implements Search {
 
     private final SeedSearch seeds;
     private final Ledger ledger;
+    private final BiFunction<Trial, Mismatch, Throwable> reporter;
     private final Map<Long, Forks.Ran> different = new ConcurrentHashMap<>();
 
-    /** Creates a check of this fraction of the seeds. */
-    public DeterminismCheck(SeedSearch seeds, double fraction) {
+    /**
+     * Two runs of one seed that are not the same.
+     *
+     * @param test       the simulation
+     * @param first      the run of the sweep
+     * @param other      the other run
+     * @param where      the JVM of the other run
+     * @param divergence their first difference, if that was found
+     */
+    public record Mismatch(Subject test, RunResult first, RunResult other, String where,
+            Optional<Divergence> divergence) {
+    }
+
+    /** Creates a check of this fraction of the seeds. {@code reporter} returns the error with which a mismatch fails the test. */
+    public DeterminismCheck(SeedSearch seeds, double fraction, BiFunction<Trial, Mismatch, Throwable> reporter) {
+        this.reporter = reporter;
         this.seeds = seeds;
         ledger = new Ledger(fraction);
         seeds.observe(ledger::add);
@@ -97,7 +113,6 @@ public final class DeterminismCheck implements Search {
                 .or(() -> Sides.search(sides.fresh(), sides.here())).or(sides::searchInCrowds)
                 .or(() -> Outlines.difference(new Outlines.Run("this sweep", first),
                         new Outlines.Run(where, ran.result()), List.of(sides.here())));
-        return new CheckReport(trial.around().tool(), trial.fingerprint(), trial.settings())
-                .error(new CheckReport.Mismatch(trial.subject(), first, ran.result(), where, divergence));
+        return reporter.apply(trial, new Mismatch(trial.subject(), first, ran.result(), where, divergence));
     }
 }

@@ -1,8 +1,8 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.RunResult;
-import dev.detsim.runner.compare.Outlines;
-import dev.detsim.runner.sweep.Seeds;
+import dev.detsim.runner.jvm.Outlines;
+import dev.detsim.runner.plan.Seeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -1,12 +1,18 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.core.plan.PlanResult;
-import dev.detsim.runner.corpus.SeedPlans;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.core.plan.PlanSettings;
+import dev.detsim.core.plan.PlanSettings.Option;
+import dev.detsim.core.plan.PlanText;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
+import dev.detsim.runner.finding.FailureFiles;
+import dev.detsim.runner.finding.TestRecord;
 import dev.detsim.runner.plan.Planner;
-import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.plan.Trial;
+import dev.detsim.runner.run.Runs;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +29,7 @@ public record LostFailureSearch(long seed, List<Path> plans, Planner planner) im
                 || sweep.result().cancelled()) {
             return Optional.empty();
         }
-        var plans = SeedPlans.of(sweep.trial(), seed,
+        var plans = savedPlans(sweep.trial(), seed,
                 Stream.concat(Stream.of(TestRecord.WHOLE), record.evidence().keySet().stream()).distinct());
         return plans.isEmpty() ? Optional.empty() : Optional.of(new LostFailureSearch(seed, plans, planner));
     }
@@ -46,5 +52,22 @@ public record LostFailureSearch(long seed, List<Path> plans, Planner planner) im
             }
         }
         return runs.coverage();
+    }
+
+    /** Returns the saved plans of a seed, for the tests with these IDs. It leaves out those that would judge a run otherwise than the trial does. */
+    private static List<Path> savedPlans(Trial trial, long seed, Stream<String> tests) {
+        return tests.flatMap(test -> FailureFiles.seedPlan(trial, seed, test).stream()).filter(Files::isRegularFile)
+                .filter(file -> judgesAs(file, trial.plan().options(seed).plan().settings())).toList();
+    }
+
+    /** A plan that cannot be read counts, so that its run reports the error. */
+    private static boolean judgesAs(Path plan, PlanSettings replay) {
+        try {
+            var saved = PlanText.parse(Files.readString(plan)).settings();
+            return Stream.of(Option.RACES, Option.SYMPTOMS, Option.STRICT)
+                    .allMatch(option -> saved.get(option).isEmpty() || saved.get(option).equals(replay.get(option)));
+        } catch (IOException | IllegalArgumentException e) {
+            return true;
+        }
     }
 }

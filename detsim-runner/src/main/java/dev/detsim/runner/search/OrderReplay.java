@@ -3,11 +3,11 @@ package dev.detsim.runner.search;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunPlan;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.executor.Runs;
-import dev.detsim.runner.executor.SeedRules;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
 import dev.detsim.runner.finding.Occurrence;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.SeedRules;
 import java.util.Optional;
 
 /**

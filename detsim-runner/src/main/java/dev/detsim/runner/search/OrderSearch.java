@@ -2,9 +2,9 @@ package dev.detsim.runner.search;
 
 import static java.util.Objects.requireNonNull;
 
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.shrink.DeltaDebugger;
-import dev.detsim.runner.sweep.Deadline;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.DeltaDebugger;
+import dev.detsim.runner.common.Figures;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -4,7 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.InputOrder;
 import dev.detsim.core.trace.Recording;
 import dev.detsim.runner.plan.PropertyRules;
-import dev.detsim.runner.sweep.Tally;
+import dev.detsim.runner.run.Tally;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;

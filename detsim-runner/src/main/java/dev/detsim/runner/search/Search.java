@@ -1,11 +1,11 @@
 package dev.detsim.runner.search;
 
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
 import dev.detsim.runner.finding.Occurrence;
-import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.TimeShare;
 import java.time.Duration;
 
 /** Proposes the plans of one test, and states what it has covered. An instance is used once. */

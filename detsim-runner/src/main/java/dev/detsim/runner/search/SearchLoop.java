@@ -1,11 +1,11 @@
 package dev.detsim.runner.search;
 
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.coverage.StopReason;
-import dev.detsim.runner.executor.Runs;
-import dev.detsim.runner.shard.SearchFiles;
-import dev.detsim.runner.shard.Unit;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
+import dev.detsim.runner.finding.StopReason;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.search.shard.SearchFiles;
+import dev.detsim.runner.search.shard.Unit;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;

@@ -4,17 +4,18 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.Printing;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.race.RaceRules;
-import dev.detsim.runner.executor.Overruns;
-import dev.detsim.runner.executor.RunOutcome;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.finding.Failure;
 import dev.detsim.runner.finding.Occurrence;
+import dev.detsim.runner.finding.RaceNotice;
+import dev.detsim.runner.finding.ReproduceCommand;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.report.FailureReport;
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.report.RaceNotice;
-import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.Sweep;
+import dev.detsim.runner.run.Overruns;
+import dev.detsim.runner.run.RunOutcome;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.Sweep;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -99,9 +100,8 @@ final class StaleReadSearch {
     }
 
     private String command(RunResult run) {
-        var settings = trial.settings().withRaces(stale);
-
-        return new FailureReport(trial.around().tool(), trial.fingerprint(), settings, trial.around().replays())
-                .commandWithAdvice(trial.failure(run, List.of()));
+        var tool = trial.around().tool();
+        return ReproduceCommand.of(tool, trial.fingerprint(), trial.settings().withRaces(stale),
+                Failure.of(trial, run, List.of())) + ReproduceCommand.advice(tool);
     }
 }

@@ -2,9 +2,9 @@ package dev.detsim.runner.search;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.sweep.Subject;
 
 /** This JVM in the place of a forked one, for the runs of a trial's own subject. */
 record ThisProcess(Trial trial) implements SeedProcess {

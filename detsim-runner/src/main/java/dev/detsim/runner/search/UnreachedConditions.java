@@ -1,10 +1,9 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.core.build.PerBuild;
-import dev.detsim.runner.field.TestConditions;
 import dev.detsim.runner.finding.BaselineEntry;
-import dev.detsim.runner.sweep.Tally;
-import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.run.Tally;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

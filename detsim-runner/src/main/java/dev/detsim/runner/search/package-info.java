@@ -1,5 +1,6 @@
 /**
- * The searches. A search proposes plans, and states its coverage. It starts no JVM and judges no test: {@link dev.detsim.runner.executor.Runs}
+ * The searches. A search proposes plans, and states its coverage in its own words. It starts no JVM and judges no test:
+ * {@link dev.detsim.runner.run.Runs}
  * executes each plan, and stores what it finds.
  *
  * <p>A search that derives its cases from earlier runs implements {@link dev.detsim.runner.search.CaseSearch}, and gets its workers, limits,

@@ -1,18 +1,18 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.core.plan.EditedText;
-import dev.detsim.runner.corpus.TestNames;
-import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.common.Plain;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow.Section;
 import dev.detsim.runner.finding.Baseline;
 import dev.detsim.runner.finding.BaselineEntry;
+import dev.detsim.runner.finding.Check;
 import dev.detsim.runner.finding.EntryId;
 import dev.detsim.runner.finding.FailurePart;
 import dev.detsim.runner.finding.KnownFailure;
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.report.Plain;
-import dev.detsim.runner.summary.SummaryRow;
-import dev.detsim.runner.summary.SummaryRow.Section;
-import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.plan.TestNames;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;

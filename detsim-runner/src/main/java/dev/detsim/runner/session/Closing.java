@@ -1,15 +1,16 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.runner.executor.LastWords;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.RealClocks;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.common.exchange.SummaryRow;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
+import dev.detsim.runner.output.NextCommand;
+import dev.detsim.runner.output.table.ClosingTable;
+import dev.detsim.runner.output.table.RowsFile;
 import dev.detsim.runner.plan.Surroundings;
-import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.RowsFile;
-import dev.detsim.runner.summary.SummaryRow;
-import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.RealClocks;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.run.LastWords;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,33 +3,35 @@ package dev.detsim.runner.session;
 import dev.detsim.ErrorHandlingError;
 import dev.detsim.EscapeError;
 import dev.detsim.core.plan.PlanSettings;
-import dev.detsim.runner.corpus.KeptPlan;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.executor.RunContext;
-import dev.detsim.runner.failure.Explainer;
-import dev.detsim.runner.failure.Grouping;
-import dev.detsim.runner.failure.ReportedFailure;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.common.exchange.Diagnosis;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.explain.Explainer;
+import dev.detsim.runner.explain.Explanation;
+import dev.detsim.runner.explain.Grouping;
+import dev.detsim.runner.finding.Check;
 import dev.detsim.runner.finding.EntryId;
+import dev.detsim.runner.finding.Evidence;
+import dev.detsim.runner.finding.Failure;
 import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.finding.FailureKey;
 import dev.detsim.runner.finding.FailurePart;
 import dev.detsim.runner.finding.Occurrence;
-import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.jvm.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
-import dev.detsim.runner.plan.RunFiles;
+import dev.detsim.runner.output.FailureReport;
+import dev.detsim.runner.output.KeptPlan;
+import dev.detsim.runner.output.ReportedFailure;
+import dev.detsim.runner.output.Reports;
+import dev.detsim.runner.output.SeedReport;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.report.Explanation;
-import dev.detsim.runner.report.Failure;
-import dev.detsim.runner.report.SeedReport;
+import dev.detsim.runner.run.RunContext;
+import dev.detsim.runner.run.RunFiles;
 import dev.detsim.runner.search.exhaustive.FindingList;
-import dev.detsim.runner.summary.Diagnosis;
-import dev.detsim.runner.summary.SummaryRow;
 import dev.detsim.runner.sweep.DataRaceError;
-import dev.detsim.runner.sweep.Deadline;
 import dev.detsim.runner.sweep.LostSeed;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.verdict.Evidence;
-import dev.detsim.runner.verdict.TestRecord;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -126,10 +128,11 @@ final class FindingReports {
         reports.put(finding, written);
         var grouping = new Grouping(request.trial(), resources.causes(), Set.copyOf(first),
                 first.stream().filter(this::alwaysFails).collect(Collectors.toSet()));
+        var writer = new Reports(request.trial(), request.finding(), grouping);
         try (var explainer = new Explainer(request, context, grouping, resources.explain(), realTime)) {
             for (String test : request.tests()) {
                 publish(finding, test, guarded(request, test, () -> {
-                    var report = explainer.explain(test);
+                    var report = explainer.explain(test).map(writer::write);
                     report.ifPresent(own -> written.put(test, own));
                     sayWhyItCounts(finding, test);
                     return report.map(FindingReports::report).orElseGet(() -> unclassified(notReplayed(finding, test)));
@@ -145,7 +148,8 @@ final class FindingReports {
         } catch (RuntimeException | LinkageError | AssertionError | VirtualMachineError e) {
             var trial = request.trial();
             return unclassified(
-                    trial.reportWriter().unexplained(trial.failure(request.finding().run().of(test), List.of()), e));
+                    FailureReport.of(trial).unexplained(Failure.of(trial, request.finding().run().of(test), List.of()),
+                            e));
         }
     }
 
@@ -158,7 +162,7 @@ final class FindingReports {
         String name = rank.isPresent() ? "finding " + (rank.getAsInt() + 1) : "another failure";
         var file = Optional.ofNullable(reports.getOrDefault(finding, Map.of()).get(test))
                 .filter(_ -> rank.orElse(0) >= FindingList.MOST_SHOWN)
-                .flatMap(own -> trialOf(finding).reportWriter().savedReport(own.explanation()));
+                .flatMap(own -> FailureReport.of(trialOf(finding)).savedReport(own.explanation()));
         String text = name + file.map(path -> " has its report in " + path).orElseGet(() -> ":\n" + report.error());
         setup.trial().say(text);
         GradleWorker.show("detsim: " + text);
@@ -208,9 +212,9 @@ final class FindingReports {
     private Throwable races(Explainer.Request request) {
         var finding = request.finding();
         var trial = request.trial();
-        var explanation = Explanation.withoutRuns(trial.failure(finding.run(), List.of()), TestRecord.WHOLE,
+        var explanation = Explanation.withoutRuns(Failure.of(trial, finding.run(), List.of()), TestRecord.WHOLE,
                 "a data race needs no replay");
-        return trial.reportWriter().ofRaces(
+        return FailureReport.of(trial).ofRaces(
                 KeptPlan.offer(trial, finding, explanation, finding.planFor(TestRecord.WHOLE)),
                 context.record().findings().races(), context.record().effectOfRaces());
     }
@@ -230,11 +234,11 @@ final class FindingReports {
     /** Returns a test's failure for the JSON report, in an entry for this subject. */
     SeedReport describe(Occurrence finding, String test, Subject listed) {
         var trial = trialOf(finding);
-        var writer = trial.reportWriter();
+        var writer = FailureReport.of(trial);
         var report = Optional.ofNullable(reports.getOrDefault(finding, Map.of()).get(test));
         var data = report.map(own -> own.shared().map(other -> writer.data(own.explanation(), other))
                 .orElseGet(() -> writer.data(own.explanation())))
-                .orElseGet(() -> writer.brief(trial.failure(finding.run().of(test), List.of())));
+                .orElseGet(() -> writer.brief(Failure.of(trial, finding.run().of(test), List.of())));
         boolean needsPlan = !finding.isOfSweep() || !finding.subject().equals(listed) || !listed.before().isEmpty()
                 || trial.settings().mode() instanceof Mode.PlanReplay
                 || report.flatMap(own -> own.explanation().first().recording().input())

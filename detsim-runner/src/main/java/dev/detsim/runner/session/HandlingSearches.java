@@ -8,31 +8,33 @@ import dev.detsim.core.run.Worlds;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.core.trace.Location;
 import dev.detsim.core.trace.Recording;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.coverage.StopReason;
-import dev.detsim.runner.executor.RunContext;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.Plain;
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.finding.Bug;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
+import dev.detsim.runner.finding.Failure;
 import dev.detsim.runner.finding.Finding;
 import dev.detsim.runner.finding.Findings;
-import dev.detsim.runner.launch.GradleWorker;
-import dev.detsim.runner.launch.Interrupts;
+import dev.detsim.runner.finding.StopReason;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.jvm.launch.GradleWorker;
+import dev.detsim.runner.jvm.launch.Interrupts;
+import dev.detsim.runner.output.FailureReport;
 import dev.detsim.runner.plan.CaseFiles;
 import dev.detsim.runner.plan.Defaults;
+import dev.detsim.runner.plan.SweepPlan;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.run.RunContext;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.TimeShare;
 import dev.detsim.runner.search.Search;
 import dev.detsim.runner.search.SearchLoop;
-import dev.detsim.runner.search.handling.HandlingReplay;
-import dev.detsim.runner.search.handling.HandlingResults;
-import dev.detsim.runner.search.handling.HandlingSearch;
-import dev.detsim.runner.search.handling.HandlingSummary;
-import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.sweep.SweepPlan;
-import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.verdict.TestRecord;
+import dev.detsim.runner.search.exhaustive.HandlingReplay;
+import dev.detsim.runner.search.exhaustive.HandlingResults;
+import dev.detsim.runner.search.exhaustive.HandlingSearch;
+import dev.detsim.runner.search.exhaustive.HandlingSummary;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -202,7 +204,7 @@ final class HandlingSearches {
             var run = new RunResult(PlanText.parse(plan).seed(), Optional.empty(), 1, 0, 0, Recording.NONE,
                     new TreeMap<>(),
                     List.of(), Map.of());
-            return replay.reportWriter().commandWithAdvice(replay.failure(run, List.of()));
+            return FailureReport.of(replay).commandWithAdvice(Failure.of(replay, run, List.of()));
         }
     }
 }

@@ -1,10 +1,9 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.runner.finding.Baseline;
-import dev.detsim.runner.fix.EarlierReport;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.shard.Results;
+import dev.detsim.runner.search.shard.Results;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;

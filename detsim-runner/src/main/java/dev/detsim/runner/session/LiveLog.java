@@ -1,19 +1,20 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.RunResult;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.executor.Controls;
-import dev.detsim.runner.executor.FindingLog;
+import dev.detsim.runner.common.Plain;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Failure;
 import dev.detsim.runner.finding.FailureKey;
 import dev.detsim.runner.finding.Occurrence;
 import dev.detsim.runner.finding.Triggers;
-import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.jvm.launch.GradleWorker;
+import dev.detsim.runner.output.FailureReport;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.report.Failure;
-import dev.detsim.runner.report.Plain;
+import dev.detsim.runner.run.Controls;
+import dev.detsim.runner.run.FindingLog;
+import dev.detsim.runner.run.FirstSeeds;
 import dev.detsim.runner.search.Search;
 import dev.detsim.runner.sweep.DataRaceError;
-import dev.detsim.runner.sweep.FirstSeeds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -76,7 +77,7 @@ final class LiveLog implements FindingLog {
     @Override
     public synchronized String commandFor(Occurrence run) {
         var own = setup.trialOf(run, "");
-        return own.reportWriter().commandWithAdvice(own.failure(run.run(), List.of()));
+        return FailureReport.of(own).commandWithAdvice(Failure.of(own, run.run(), List.of()));
     }
 
     /** Prints the failure of a seed that has run before its subject's turn. That turn records it. */

@@ -1,7 +1,7 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.runner.failure.ExplanationTime;
-import dev.detsim.runner.failure.ReportedCauses;
+import dev.detsim.runner.explain.ExplanationTime;
+import dev.detsim.runner.explain.ReportedCauses;
 import dev.detsim.runner.jvm.SeedProcesses;
 
 /**

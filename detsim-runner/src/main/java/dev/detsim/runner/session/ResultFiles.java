@@ -1,17 +1,17 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.runner.corpus.Corpus;
-import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Judge;
+import dev.detsim.runner.finding.TestResult;
+import dev.detsim.runner.jvm.Build;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.plan.Build;
-import dev.detsim.runner.plan.RunFiles;
-import dev.detsim.runner.report.ReportFile;
-import dev.detsim.runner.report.SeedReport;
-import dev.detsim.runner.report.TestReport;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.verdict.Judge;
-import dev.detsim.runner.verdict.TestResult;
+import dev.detsim.runner.output.ReportFile;
+import dev.detsim.runner.output.SeedReport;
+import dev.detsim.runner.output.StepsFile;
+import dev.detsim.runner.output.TestReport;
+import dev.detsim.runner.plan.Corpus;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -83,7 +83,7 @@ final class ResultFiles {
         var entries = verdicts.stream().map(reports::of).toList();
         var ended = result.records().stream().map(record -> List.of(TestReports.module(), record.subject().qualified()))
                 .collect(Collectors.toSet());
-        attempt(() -> steps.ifPresent(file -> RunFiles.addSteps(file, result.whole().source().subject(), entries)));
+        attempt(() -> steps.ifPresent(file -> StepsFile.add(file, result.whole().source().subject(), entries)));
         attempt(() -> report.ifPresent(
                 file -> file.add(Stream.concat(entries.stream(), reports.unlisted(result)).toList(), ended)));
         attempt(() -> corpus.ifPresent(plans -> {
@@ -104,7 +104,7 @@ final class ResultFiles {
         }
         var finding = verdict.findings().getFirst();
         var failure = entry.firstFailure().get();
-        return corpus.get().add(finding.subject(), entry.test(), failure,
+        return corpus.get().add(finding.subject(), entry.test(), failure.seed(), failure.headline(),
                 failure.takes().map(SeedReport.Needs::plan).or(failure::plan)
                         .orElseGet(() -> finding.planFor(verdict.id())));
     }

@@ -1,11 +1,11 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.runner.coverage.Check;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.finding.Check;
 import dev.detsim.runner.option.Searches;
+import dev.detsim.runner.run.TimeShare;
+import dev.detsim.runner.run.Variety;
 import dev.detsim.runner.search.Search;
-import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.sweep.Variety;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.EnumMap;

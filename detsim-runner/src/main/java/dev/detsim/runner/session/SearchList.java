@@ -1,11 +1,12 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.core.race.RaceRules;
-import dev.detsim.runner.corpus.Corpus;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.executor.SeedRules;
+import dev.detsim.runner.finding.Check;
 import dev.detsim.runner.option.Mode;
+import dev.detsim.runner.output.CheckReport;
+import dev.detsim.runner.plan.Corpus;
 import dev.detsim.runner.plan.Trial;
+import dev.detsim.runner.run.SeedRules;
 import dev.detsim.runner.search.ConditionCheck;
 import dev.detsim.runner.search.CorpusSearch;
 import dev.detsim.runner.search.DataRaceSearch;
@@ -20,9 +21,9 @@ import dev.detsim.runner.search.ShardedSweep;
 import dev.detsim.runner.search.exhaustive.CallSiteSearch;
 import dev.detsim.runner.search.exhaustive.FaultSearch;
 import dev.detsim.runner.search.exhaustive.ScheduleCheck;
-import dev.detsim.runner.shard.Scheduler;
-import dev.detsim.runner.shard.SearchFiles;
-import dev.detsim.runner.shard.Unit;
+import dev.detsim.runner.search.shard.Scheduler;
+import dev.detsim.runner.search.shard.SearchFiles;
+import dev.detsim.runner.search.shard.Unit;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -97,7 +98,8 @@ record SearchList(Setup setup, Optional<Corpus> corpus, SeedRules rules, Handlin
         var races = trial().races().mode();
         boolean detectsRaces =
                 races == RaceRules.Mode.FAIL || (races == RaceRules.Mode.NOTICE && !trial().isSingleSeed());
-        return Stream.concat(checked > 0 ? Stream.of(new DeterminismCheck(seeds, checked)) : Stream.empty(),
+        return Stream.concat(
+                checked > 0 ? Stream.of(new DeterminismCheck(seeds, checked, CheckReport::of)) : Stream.empty(),
                 detectsRaces ? Stream.of(new DataRaceSearch(seeds, races == RaceRules.Mode.FAIL)) : Stream.empty());
     }
 

@@ -1,6 +1,6 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.runner.progress.Heartbeat;
+import dev.detsim.runner.common.plugin.Heartbeat;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashSet;

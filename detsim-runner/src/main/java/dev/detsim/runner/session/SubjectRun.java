@@ -2,30 +2,32 @@ package dev.detsim.runner.session;
 
 import dev.detsim.core.run.Worlds;
 import dev.detsim.core.symptom.SymptomRules;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.coverage.StopReason;
-import dev.detsim.runner.executor.LastWords;
-import dev.detsim.runner.executor.RunContext;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.Plain;
 import dev.detsim.runner.finding.Bug;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
+import dev.detsim.runner.finding.Failure;
 import dev.detsim.runner.finding.Finding;
 import dev.detsim.runner.finding.Occurrence;
-import dev.detsim.runner.launch.GradleWorker;
+import dev.detsim.runner.finding.Refusal;
+import dev.detsim.runner.finding.StopReason;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.jvm.VisibleProperties;
+import dev.detsim.runner.jvm.launch.GradleWorker;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.plan.PlannedRun;
-import dev.detsim.runner.report.FailureGroup;
-import dev.detsim.runner.report.NoticeText;
-import dev.detsim.runner.report.Plain;
-import dev.detsim.runner.report.VisibleProperties;
+import dev.detsim.runner.output.FailureReport;
+import dev.detsim.runner.output.NoticeText;
+import dev.detsim.runner.run.LastWords;
+import dev.detsim.runner.run.PlannedRun;
+import dev.detsim.runner.run.RunContext;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.TimeShare;
+import dev.detsim.runner.search.FailureGroup;
 import dev.detsim.runner.search.LostFailureSearch;
 import dev.detsim.runner.search.Search;
 import dev.detsim.runner.search.SeedSearch;
-import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.verdict.Refusal;
-import dev.detsim.runner.verdict.TestRecord;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -133,7 +135,7 @@ final class SubjectRun {
     String commandFor(Finding notice) {
         return commands.computeIfAbsent(notice.bug().identity(), _ -> {
             var trial = setup.trialOf(notice.first(), "");
-            return trial.reportWriter().command(trial.failure(notice.first().run(), List.of()));
+            return FailureReport.of(trial).command(Failure.of(trial, notice.first().run(), List.of()));
         });
     }
 

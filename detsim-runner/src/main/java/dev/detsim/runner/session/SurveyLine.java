@@ -1,8 +1,8 @@
 package dev.detsim.runner.session;
 
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.report.Progress;
-import dev.detsim.runner.sweep.FirstSeeds;
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.run.FirstSeeds;
+import dev.detsim.runner.run.Progress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package dev.detsim.runner.session;
 
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.FirstSeeds;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.sweep.SweepResult;
-import dev.detsim.runner.sweep.TimeShare;
-import dev.detsim.runner.sweep.Variety;
-import dev.detsim.runner.sweep.Variety.Level;
+import dev.detsim.runner.run.FirstSeeds;
+import dev.detsim.runner.run.SweepResult;
+import dev.detsim.runner.run.TimeShare;
+import dev.detsim.runner.run.Variety;
+import dev.detsim.runner.run.Variety.Level;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;

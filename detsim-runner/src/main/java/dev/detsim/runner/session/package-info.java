@@ -1,5 +1,6 @@
 /**
- * Runs tests one after the other in the mode that the options select, and keeps their result files.
+ * Connects the stages: it takes each test through them, in the mode that the options select, and passes the results to {@code output}.
+ * Logic that one stage can do alone belongs to that stage.
  *
  * <h2>Shares of the time budget</h2>
  *

@@ -3,7 +3,7 @@ package dev.detsim.runner.finding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.trace.ThreadStack;
-import dev.detsim.runner.summary.CommonCause;
+import dev.detsim.runner.common.exchange.CommonCause;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Optional;
@@ -123,7 +123,7 @@ class CauseKeysTest {
     void testCodeIsWhatLiesBesideTheTestClass() {
         var isTestCode = TestCode.of(CauseKeysTest.class);
         assertThat(isTestCode)
-                .accepts(FailureIdentityTest.class.getName(), "dev.detsim.runner.summary.ClosingTableTest")
+                .accepts(FailureIdentityTest.class.getName(), "dev.detsim.runner.output.table.ClosingTableTest")
                 .rejects(CauseKeys.class.getName(), Test.class.getName(), "no.Such");
     }
 }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package dev.detsim.runner.jvm;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.Golden;
-import dev.detsim.runner.launch.JvmArguments;
+import dev.detsim.runner.jvm.launch.JvmArguments;
 import java.io.File;
 import java.net.URI;
 import java.net.URL;

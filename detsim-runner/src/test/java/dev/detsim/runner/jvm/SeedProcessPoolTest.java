@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
-import dev.detsim.runner.sweep.Subject;
+import dev.detsim.runner.common.Subject;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;

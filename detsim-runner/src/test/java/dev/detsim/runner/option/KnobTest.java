@@ -3,8 +3,8 @@ package dev.detsim.runner.option;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.trace.Durations;
-import dev.detsim.runner.names.NameCheck;
-import dev.detsim.runner.names.StoredOptions;
+import dev.detsim.runner.common.plugin.NameCheck;
+import dev.detsim.runner.common.plugin.StoredOptions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

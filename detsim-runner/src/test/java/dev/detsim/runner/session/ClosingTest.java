@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.Ordinary;
 import dev.detsim.runner.ReplaysAt;
+import dev.detsim.runner.output.table.ClosingTable;
 import dev.detsim.runner.plan.Surroundings;
-import dev.detsim.runner.summary.ClosingTable;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -3,11 +3,11 @@ package dev.detsim.runner.session;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.runner.Named;
-import dev.detsim.runner.sweep.Deadline;
-import dev.detsim.runner.sweep.FirstSeeds;
-import dev.detsim.runner.sweep.Subject;
-import dev.detsim.runner.sweep.SweepResult;
-import dev.detsim.runner.sweep.Variety;
+import dev.detsim.runner.common.Deadline;
+import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.run.FirstSeeds;
+import dev.detsim.runner.run.SweepResult;
+import dev.detsim.runner.run.Variety;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

@@ -1,8 +1,8 @@
 package dev.detsim.gradle;
 
-import dev.detsim.runner.command.UserProperties;
-import dev.detsim.runner.names.NameCheck;
-import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.common.plugin.NameCheck;
+import dev.detsim.runner.common.plugin.OptionValues;
+import dev.detsim.runner.common.plugin.UserProperties;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

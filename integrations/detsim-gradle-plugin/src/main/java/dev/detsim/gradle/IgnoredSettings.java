@@ -1,6 +1,6 @@
 package dev.detsim.gradle;
 
-import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.common.plugin.OptionValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,9 @@
 package dev.detsim.gradle;
 
-import dev.detsim.runner.upgrade.Jacoco;
-import dev.detsim.runner.upgrade.JvmOptions;
-import dev.detsim.runner.upgrade.ProjectJvm;
-import dev.detsim.runner.upgrade.Upgrade;
+import dev.detsim.runner.common.plugin.Jacoco;
+import dev.detsim.runner.common.plugin.JvmOptions;
+import dev.detsim.runner.common.plugin.ProjectJvm;
+import dev.detsim.runner.common.plugin.Upgrade;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

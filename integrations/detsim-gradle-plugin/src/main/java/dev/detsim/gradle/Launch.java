@@ -1,11 +1,11 @@
 package dev.detsim.gradle;
 
 import dev.detsim.agent.option.OptionLookup;
-import dev.detsim.runner.command.Shell;
-import dev.detsim.runner.command.UserProperties;
-import dev.detsim.runner.names.OptionValues;
-import dev.detsim.runner.tuning.JvmTuning;
-import dev.detsim.runner.tuning.WorkLength;
+import dev.detsim.runner.common.plugin.JvmTuning;
+import dev.detsim.runner.common.plugin.OptionValues;
+import dev.detsim.runner.common.plugin.Shell;
+import dev.detsim.runner.common.plugin.UserProperties;
+import dev.detsim.runner.common.plugin.WorkLength;
 import java.io.File;
 import java.util.HashMap;
 import java.util.List;

@@ -1,10 +1,10 @@
 package dev.detsim.gradle;
 
-import dev.detsim.runner.upgrade.JUnitRelease;
-import dev.detsim.runner.upgrade.Library;
-import dev.detsim.runner.upgrade.LibraryChanges;
-import dev.detsim.runner.upgrade.ServerModules;
-import dev.detsim.runner.upgrade.Upgrade;
+import dev.detsim.runner.common.plugin.JUnitRelease;
+import dev.detsim.runner.common.plugin.Library;
+import dev.detsim.runner.common.plugin.LibraryChanges;
+import dev.detsim.runner.common.plugin.ServerModules;
+import dev.detsim.runner.common.plugin.Upgrade;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

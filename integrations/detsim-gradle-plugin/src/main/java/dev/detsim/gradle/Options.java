@@ -1,7 +1,7 @@
 package dev.detsim.gradle;
 
 import dev.detsim.agent.option.OptionLookup;
-import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.common.plugin.OptionValues;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStreamReader;

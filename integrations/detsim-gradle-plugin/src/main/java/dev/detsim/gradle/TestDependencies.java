@@ -1,8 +1,8 @@
 package dev.detsim.gradle;
 
-import dev.detsim.runner.upgrade.JUnitRelease;
-import dev.detsim.runner.upgrade.Library;
-import dev.detsim.runner.upgrade.Upgrade;
+import dev.detsim.runner.common.plugin.JUnitRelease;
+import dev.detsim.runner.common.plugin.Library;
+import dev.detsim.runner.common.plugin.Upgrade;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.detsim.gradle;
 
-import dev.detsim.runner.progress.Heartbeat;
+import dev.detsim.runner.common.plugin.Heartbeat;
 import java.util.Optional;
 import org.gradle.api.logging.Logger;
 import org.gradle.api.tasks.testing.Test;

@@ -1,10 +1,10 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.launch.JvmArguments;
-import dev.detsim.runner.names.OptionValues;
-import dev.detsim.runner.tuning.JvmTuning;
-import dev.detsim.runner.upgrade.Jacoco;
-import dev.detsim.runner.upgrade.JvmOptions;
+import dev.detsim.runner.common.plugin.Jacoco;
+import dev.detsim.runner.common.plugin.JvmOptions;
+import dev.detsim.runner.common.plugin.JvmTuning;
+import dev.detsim.runner.common.plugin.OptionValues;
+import dev.detsim.runner.jvm.launch.JvmArguments;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.launch.ProofLedger;
-import dev.detsim.runner.names.NameCheck;
-import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.common.plugin.NameCheck;
+import dev.detsim.runner.common.plugin.OptionValues;
+import dev.detsim.runner.jvm.launch.ProofLedger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

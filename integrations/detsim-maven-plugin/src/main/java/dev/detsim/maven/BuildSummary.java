@@ -1,8 +1,8 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.launch.ProofLedger;
-import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.jvm.launch.ProofLedger;
+import dev.detsim.runner.output.table.ClosingTable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,7 +1,7 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.summary.RowsFile;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.output.table.RowsFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

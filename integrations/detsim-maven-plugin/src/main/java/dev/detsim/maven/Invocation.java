@@ -1,6 +1,6 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.command.Shell;
+import dev.detsim.runner.common.plugin.Shell;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -1,8 +1,8 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.upgrade.JvmOptions;
-import dev.detsim.runner.upgrade.ProjectJvm;
-import dev.detsim.runner.upgrade.Upgrade;
+import dev.detsim.runner.common.plugin.JvmOptions;
+import dev.detsim.runner.common.plugin.ProjectJvm;
+import dev.detsim.runner.common.plugin.Upgrade;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

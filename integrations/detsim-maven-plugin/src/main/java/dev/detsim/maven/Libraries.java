@@ -1,6 +1,6 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.upgrade.Library;
+import dev.detsim.runner.common.plugin.Library;
 import java.util.List;
 import java.util.Optional;
 import org.apache.maven.RepositoryUtils;

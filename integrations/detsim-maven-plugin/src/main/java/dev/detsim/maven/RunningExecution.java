@@ -1,7 +1,7 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.progress.Heartbeat;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.common.plugin.Heartbeat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

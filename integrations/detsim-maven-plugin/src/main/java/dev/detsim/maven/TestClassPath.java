@@ -1,8 +1,8 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.upgrade.Library;
-import dev.detsim.runner.upgrade.LibraryChanges;
-import dev.detsim.runner.upgrade.Upgrade;
+import dev.detsim.runner.common.plugin.Library;
+import dev.detsim.runner.common.plugin.LibraryChanges;
+import dev.detsim.runner.common.plugin.Upgrade;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.detsim.maven;
 
 import dev.detsim.agent.option.OptionLookup;
-import dev.detsim.runner.command.UserProperties;
+import dev.detsim.runner.common.plugin.UserProperties;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.names.OptionValues;
+import dev.detsim.runner.common.plugin.OptionValues;
 import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;

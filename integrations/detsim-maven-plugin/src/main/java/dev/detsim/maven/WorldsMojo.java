@@ -1,14 +1,14 @@
 package dev.detsim.maven;
 
-import dev.detsim.runner.launch.PluginDaemon;
-import dev.detsim.runner.launch.ProofLedger;
-import dev.detsim.runner.launch.Work;
-import dev.detsim.runner.names.OptionValues;
-import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.SummaryRow;
-import dev.detsim.runner.tuning.WorkLength;
-import dev.detsim.runner.upgrade.ProjectJvm;
-import dev.detsim.runner.upgrade.ServerModules;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.common.plugin.OptionValues;
+import dev.detsim.runner.common.plugin.ProjectJvm;
+import dev.detsim.runner.common.plugin.ServerModules;
+import dev.detsim.runner.common.plugin.WorkLength;
+import dev.detsim.runner.jvm.launch.PluginDaemon;
+import dev.detsim.runner.jvm.launch.ProofLedger;
+import dev.detsim.runner.jvm.launch.Work;
+import dev.detsim.runner.output.table.ClosingTable;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.detsim.runner.summary.SummaryRow;
-import dev.detsim.runner.summary.SummaryRow.Section;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow.Section;
 import java.util.List;
 import java.util.Optional;
 import org.apache.maven.plugin.MojoFailureException;

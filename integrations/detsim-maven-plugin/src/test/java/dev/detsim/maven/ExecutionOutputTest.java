@@ -2,8 +2,8 @@ package dev.detsim.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.summary.RowsFile;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.output.table.RowsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

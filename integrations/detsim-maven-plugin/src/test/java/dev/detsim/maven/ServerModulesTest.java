@@ -2,7 +2,7 @@ package dev.detsim.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.upgrade.ServerModules;
+import dev.detsim.runner.common.plugin.ServerModules;
 import java.util.List;
 import java.util.ResourceBundle;
 import org.junit.jupiter.api.Test;

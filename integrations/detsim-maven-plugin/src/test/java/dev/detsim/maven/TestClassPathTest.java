@@ -2,7 +2,7 @@ package dev.detsim.maven;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.upgrade.Library;
+import dev.detsim.runner.common.plugin.Library;
 import java.io.File;
 import java.util.LinkedHashSet;
 import java.util.List;

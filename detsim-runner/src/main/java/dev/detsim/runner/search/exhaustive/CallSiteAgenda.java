@@ -9,7 +9,7 @@ import dev.detsim.core.random.Draws;
 import dev.detsim.core.symptom.Symptom;
 import dev.detsim.core.trace.CallSurvey;
 import dev.detsim.core.trace.SystemCall;
-import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.common.Figures;
 import dev.detsim.runner.search.exhaustive.CallSiteFaults.Action;
 import dev.detsim.runner.search.exhaustive.CallSiteFaults.Form;
 import dev.detsim.runner.search.exhaustive.SampledCalls.Start;

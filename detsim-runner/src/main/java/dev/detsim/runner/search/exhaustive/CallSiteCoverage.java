@@ -1,7 +1,7 @@
 package dev.detsim.runner.search.exhaustive;
 
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.report.Omissions;
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.search.Omissions;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

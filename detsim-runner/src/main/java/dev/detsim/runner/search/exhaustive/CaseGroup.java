@@ -1,8 +1,8 @@
 package dev.detsim.runner.search.exhaustive;
 
+import dev.detsim.runner.common.Figures;
 import dev.detsim.runner.finding.FailureProfile;
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.report.SymptomSection;
+import dev.detsim.runner.finding.SymptomText;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -74,11 +74,11 @@ record CaseGroup(String description, List<FailingCases> members) {
         FailureProfile profile = failed.profile();
         return switch (profile.basis()) {
             case SERVER -> profile.causes().stream()
-                    .map(cause -> new Suspect(cause.id(), SymptomSection.cause(cause.symptom()))).toList();
+                    .map(cause -> new Suspect(cause.id(), SymptomText.cause(cause.symptom()))).toList();
             case FAILURE -> List.of(new Suspect(profile.symptom(), symptomOf(failed)));
             case TRIGGER -> profile.errors().stream().filter(error -> fatal.contains(error.id())).findFirst()
                     .map(error -> List.of(new Suspect(profile.symptom() + " with " + error.id(),
-                            SymptomSection.logged(error.symptom()))))
+                            SymptomText.logged(error.symptom()))))
                     .orElseGet(() -> triggersOf(failed));
         };
     }

@@ -2,13 +2,13 @@ package dev.detsim.runner.search.exhaustive;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.symptom.Forms;
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.common.Plain;
+import dev.detsim.runner.finding.Failure;
 import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.finding.FailureKey;
 import dev.detsim.runner.finding.FailureProfile;
 import dev.detsim.runner.plan.CaseFiles;
-import dev.detsim.runner.report.Failure;
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.report.Plain;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,12 +1,12 @@
 package dev.detsim.runner.search.exhaustive;
 
 import dev.detsim.core.plan.SwitchRates;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.coverage.StopReason;
-import dev.detsim.runner.executor.RunOutcome;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.finding.Coverage;
+import dev.detsim.runner.finding.StopReason;
 import dev.detsim.runner.plan.UndisturbedRun;
-import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.run.RunOutcome;
+import dev.detsim.runner.run.Runs;
 import dev.detsim.runner.search.CaseSearch;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,11 +1,11 @@
 package dev.detsim.runner.search.exhaustive;
 
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.common.Plain;
+import dev.detsim.runner.common.Remedy;
 import dev.detsim.runner.plan.CaseFiles;
 import dev.detsim.runner.plan.PlanFile;
 import dev.detsim.runner.plan.Trial;
-import dev.detsim.runner.report.Figures;
-import dev.detsim.runner.report.Plain;
-import dev.detsim.runner.summary.Remedy;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

@@ -1,7 +1,7 @@
 package dev.detsim.runner.search.exhaustive;
 
-import dev.detsim.runner.executor.RunOutcome;
-import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.common.Figures;
+import dev.detsim.runner.run.RunOutcome;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;

@@ -1,6 +1,6 @@
 package dev.detsim.runner.search.exhaustive;
 
-import dev.detsim.runner.report.Figures;
+import dev.detsim.runner.common.Figures;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.detsim.runner.search.exhaustive;
 
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.coverage.Coverage;
-import dev.detsim.runner.executor.Runs;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Coverage;
 import dev.detsim.runner.plan.CaseFiles;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.TimeShare;
 import dev.detsim.runner.search.Search;
-import dev.detsim.runner.sweep.TimeShare;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

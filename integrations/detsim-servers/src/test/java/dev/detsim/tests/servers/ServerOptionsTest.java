@@ -6,9 +6,9 @@ import static org.junit.platform.engine.TestExecutionResult.Status.FAILED;
 import static org.junit.platform.engine.TestExecutionResult.Status.SUCCESSFUL;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
-import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.RowsFile;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.output.table.ClosingTable;
+import dev.detsim.runner.output.table.RowsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

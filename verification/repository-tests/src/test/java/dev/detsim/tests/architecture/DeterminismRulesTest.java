@@ -87,7 +87,7 @@ class DeterminismRulesTest {
                 .or(named("dev.detsim.core.world.ContainerTimes"))
                 .or(named("dev.detsim.runner.search.exhaustive.CallSiteAgenda"))
                 .or(named("dev.detsim.runner.search.exhaustive.SampledCalls"))
-                .or(named("dev.detsim.net.jdk.KernelTimers")).or(named("dev.detsim.runner.sweep.StartDates"))))
+                .or(named("dev.detsim.net.jdk.KernelTimers")).or(named("dev.detsim.runner.plan.StartDates"))))
                 .should().callMethodWhere(drawing()).check(Product.CLASSES);
     }
 

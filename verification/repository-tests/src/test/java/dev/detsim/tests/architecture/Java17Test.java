@@ -13,9 +13,9 @@ class Java17Test {
     private static final Set<String> PACKAGES =
             Set.of("dev.detsim", "dev.detsim.api", "dev.detsim.agent", "dev.detsim.check", "dev.detsim.workload",
                     "dev.detsim.junit", "dev.detsim.junit.engine", "dev.detsim.junit.entry",
-                    "dev.detsim.junit.extension", "dev.detsim.runner.command", "dev.detsim.runner.launch",
-                    "dev.detsim.runner.json", "dev.detsim.runner.names", "dev.detsim.runner.tuning",
-                    "dev.detsim.runner.upgrade",
+                    "dev.detsim.junit.extension", "dev.detsim.runner.common.exchange",
+                    "dev.detsim.runner.common.plugin",
+                    "dev.detsim.runner.jvm.launch", "dev.detsim.runner.output.table",
                     "dev.detsim.agent.option", "dev.detsim.core.access",
                     "dev.detsim.core.secret");
     /** The classes whose code for newer JDKs runs only after a check, or only inside a simulation. */

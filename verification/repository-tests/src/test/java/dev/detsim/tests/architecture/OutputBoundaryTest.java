@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class OutputBoundaryTest {
     private static final Pattern OUTPUT = Pattern.compile("java\\.lang\\.System\\.(out|err)"
             + "|java\\.nio\\.file\\.Files\\.(write|writeString|newOutputStream|newBufferedWriter)"
-            + "|dev\\.detsim\\.runner\\.sweep\\.WholeFile\\.write|dev\\.detsim\\.agent\\.AtomicFile\\.write"
+            + "|dev\\.detsim\\.runner\\.common\\.WholeFile\\.write|dev\\.detsim\\.agent\\.AtomicFile\\.write"
             + "|java\\.nio\\.channels\\.FileChannel\\.write|java\\.io\\.(FileOutputStream|FileWriter|RandomAccessFile)\\.<init>");
 
     /** They mask, or get text from {@code Plain}, {@code Json}, {@code MaskedOutput}, an event format or {@code Codec.masked}. */

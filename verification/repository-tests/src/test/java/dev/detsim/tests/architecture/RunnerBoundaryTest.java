@@ -20,10 +20,16 @@ import dev.detsim.Simulator;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.junit.Simulation;
-import dev.detsim.runner.coverage.Check;
-import dev.detsim.runner.executor.RunTarget;
-import dev.detsim.runner.executor.Runs;
-import dev.detsim.runner.failure.Explainer;
+import dev.detsim.runner.common.SeedRunner;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.explain.Explainer;
+import dev.detsim.runner.finding.Check;
+import dev.detsim.runner.finding.Evidence;
+import dev.detsim.runner.finding.Judge;
+import dev.detsim.runner.finding.Refusal;
+import dev.detsim.runner.finding.TestOutcome;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.finding.TestResult;
 import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.jvm.SeedProcesses;
@@ -31,13 +37,10 @@ import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
-import dev.detsim.runner.plan.Sides;
-import dev.detsim.runner.report.ReportFile;
-import dev.detsim.runner.summary.SummaryRow;
-import dev.detsim.runner.sweep.SeedRunner;
-import dev.detsim.runner.verdict.Judge;
-import dev.detsim.runner.verdict.TestOutcome;
-import dev.detsim.runner.verdict.TestResult;
+import dev.detsim.runner.output.ReportFile;
+import dev.detsim.runner.run.RunTarget;
+import dev.detsim.runner.run.Runs;
+import dev.detsim.runner.run.Sides;
 import java.io.PrintStream;
 import java.util.Set;
 import java.util.function.Function;
@@ -55,11 +58,11 @@ class RunnerBoundaryTest {
         RUNNER_DOES_NOT_USE_THE_ENGINE(resideInAPackage("dev.detsim.runner.."), UsesTheEngine.class,
                 mayNotUse("dev.detsim.junit..")),
         ENGINE_LEAVES_FAILURES_TO_THE_RUNNER(resideInAPackage("dev.detsim.junit.."), StartsAJvm.class,
-                mayNotUse("dev.detsim.runner.failure", "dev.detsim.runner.shrink", "dev.detsim.runner.shard")),
-        VERDICTS_START_NO_JVM(resideInAPackage("dev.detsim.runner.verdict"), StartsAJvm.class,
-                mayNotUse("dev.detsim.runner.jvm", "dev.detsim.runner.plan", "dev.detsim.runner.failure",
+                mayNotUse("dev.detsim.runner.explain..", "dev.detsim.runner.search.shard")),
+        VERDICTS_START_NO_JVM(verdicts(), StartsAJvm.class,
+                mayNotUse("dev.detsim.runner.jvm", "dev.detsim.runner.plan", "dev.detsim.runner.explain",
                         "dev.detsim.core.run")),
-        VERDICTS_WRITE_NOTHING(resideInAPackage("dev.detsim.runner.verdict"), Prints.class,
+        VERDICTS_WRITE_NOTHING(verdicts(), Prints.class,
                 mayNotUse("java.io..", "java.nio..")),
         ONLY_THE_JUDGE_CREATES_A_PASS(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(Judge.class)),
                 CreatesAPass.class,
@@ -77,15 +80,15 @@ class RunnerBoundaryTest {
                 subjects -> noClasses().that(subjects).should().dependOnClassesThat().belongToAnyOf(Judge.class,
                         TestOutcome.class, ReportFile.class, SummaryRow.class)),
         SHARED_CODE_DOES_NOT_ASK_FOR_A_SEARCH(
-                resideInAnyPackage("dev.detsim.runner.executor", "dev.detsim.runner.finding")
+                resideInAnyPackage("dev.detsim.runner.run", "dev.detsim.runner.finding")
+                        .and(DescribedPredicate.not(verdicts().or(simpleName("Check"))))
                         .or(simpleName("SearchLoop")),
                 NamesASearch.class,
                 subjects -> noClasses().that(subjects).should().accessFieldWhere(
                         describe("names a search", access -> access.getTarget().getRawType().isEquivalentTo(Check.class)
                                 && access.getTargetOwner().isEquivalentTo(Check.class)))),
         ONLY_EXPERIMENTS_START_A_RUN_AFTER_A_FINDING(
-                resideInAnyPackage("dev.detsim.runner.failure", "dev.detsim.runner.shrink", "dev.detsim.runner.cause",
-                        "dev.detsim.runner.report")
+                resideInAnyPackage("dev.detsim.runner.explain..", "dev.detsim.runner.output..")
                         .or(simpleName("FindingReports"))
                         .and(DescribedPredicate.not(nameMatching(".*\\.Experiment(s|Jvms)(\\$.*)?"))),
                 RunsASeed.class, subjects -> noClasses().that(subjects).should().accessTargetWhere(
@@ -122,6 +125,11 @@ class RunnerBoundaryTest {
     void failsWhenCrossed(Boundary boundary) {
         var violator = new ClassFileImporter().importClasses(boundary.violator);
         assertThat(boundary.rule.apply(DescribedPredicate.alwaysTrue()).evaluate(violator).hasViolation()).isTrue();
+    }
+
+    private static DescribedPredicate<JavaClass> verdicts() {
+        return JavaClass.Predicates.belongToAnyOf(Evidence.class, Judge.class, Refusal.class, TestOutcome.class,
+                TestRecord.class, TestResult.class);
     }
 
     private static Function<DescribedPredicate<JavaClass>, ArchRule> mayNotUse(String... packages) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 class ViewerBoundaryTest {
     private static final ArchRule FORMATS = classes().that().implement(EventFormat.class)
             .and().doNotHaveFullyQualifiedName("dev.detsim.core.trace.EventTable")
-            .should().resideInAPackage("dev.detsim.runner.viewer");
+            .should().resideInAPackage("dev.detsim.runner.output.viewer");
     private static final ArchRule JSON_CLASSES = classes().that().haveNameMatching("(?i).*json[^.]*")
             .should().resideOutsideOfPackages("dev.detsim", "dev.detsim.core..", "dev.detsim.tests..");
     /** The name of a JSON member, in a string literal or a text block. */

@@ -7,7 +7,7 @@ import dev.detsim.DiskProfile;
 import dev.detsim.FaultKind;
 import dev.detsim.Partition;
 import dev.detsim.core.plan.PlanText;
-import dev.detsim.runner.names.StoredOptions;
+import dev.detsim.runner.common.plugin.StoredOptions;
 import dev.detsim.runner.option.Form;
 import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.KnobSource;

@@ -1,12 +1,12 @@
 package dev.detsim.tests.sharing;
 
+import dev.detsim.runner.common.exchange.SummaryRow;
 import dev.detsim.runner.jvm.ChildProcesses;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.jvm.SeedProcessPool;
 import dev.detsim.runner.jvm.SeedProcesses;
 import dev.detsim.runner.plan.Surroundings;
-import dev.detsim.runner.summary.SummaryRow;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

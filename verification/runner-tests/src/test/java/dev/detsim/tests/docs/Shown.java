@@ -1,7 +1,7 @@
 package dev.detsim.tests.docs;
 
-import dev.detsim.runner.command.Shell;
-import dev.detsim.runner.report.LaunchTool;
+import dev.detsim.runner.common.plugin.Shell;
+import dev.detsim.runner.jvm.LaunchTool;
 import java.util.stream.Stream;
 
 /** Output that documents show. Numbers are compared as such, whatever they are: they follow each change of the scheduler. */

@@ -13,7 +13,7 @@ import dev.detsim.core.run.Worlds;
 import dev.detsim.core.trace.RecordingPlan;
 import dev.detsim.core.trace.SiteCoverage.Visits;
 import dev.detsim.core.trace.TraceEvent;
-import dev.detsim.runner.shrink.Reducer;
+import dev.detsim.runner.explain.shrink.Reducer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.runner.shrink.Reducer;
+import dev.detsim.runner.explain.shrink.Reducer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.detsim.tests.proof;
 
-import dev.detsim.runner.report.Fingerprints;
+import dev.detsim.runner.jvm.Fingerprints;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;

@@ -2,9 +2,9 @@ package dev.detsim.tests.statics;
 
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.jvm.ChildProcesses;
 import dev.detsim.runner.jvm.Conditions;
-import dev.detsim.runner.sweep.Subject;
 import java.util.Optional;
 
 /** Runs one seed in another JVM, whose classes are rewritten in another way than in this one. */

@@ -2,10 +2,10 @@ package dev.detsim.tests.suite;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.report.ReportFile;
-import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.RowsFile;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow;
+import dev.detsim.runner.output.ReportFile;
+import dev.detsim.runner.output.table.ClosingTable;
+import dev.detsim.runner.output.table.RowsFile;
 import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;
 import java.nio.file.Files;

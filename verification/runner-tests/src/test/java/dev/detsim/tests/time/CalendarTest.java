@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
-import dev.detsim.runner.sweep.Seeds;
-import dev.detsim.runner.sweep.StartDates;
-import dev.detsim.runner.sweep.SweepPlan;
+import dev.detsim.runner.plan.Seeds;
+import dev.detsim.runner.plan.StartDates;
+import dev.detsim.runner.plan.SweepPlan;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;

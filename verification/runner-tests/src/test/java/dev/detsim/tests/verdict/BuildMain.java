@@ -1,7 +1,7 @@
 package dev.detsim.tests.verdict;
 
 import dev.detsim.agent.AgentException;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow;
 import dev.detsim.tests.sharing.SharedJvms;
 import dev.detsim.tests.sharing.SharesJvms;
 import java.io.IOException;

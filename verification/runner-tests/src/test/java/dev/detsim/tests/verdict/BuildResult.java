@@ -4,8 +4,8 @@ import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static dev.detsim.tests.verdict.Verdict.NOT_SIMULATED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.summary.ClosingTable;
-import dev.detsim.runner.summary.RowsFile;
+import dev.detsim.runner.output.table.ClosingTable;
+import dev.detsim.runner.output.table.RowsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

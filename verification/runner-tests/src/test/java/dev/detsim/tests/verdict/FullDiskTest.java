@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.detsim.Node;
 import dev.detsim.Simulator;
-import dev.detsim.runner.report.ReportFile;
-import dev.detsim.runner.report.TestReport;
-import dev.detsim.runner.sweep.WholeFile;
+import dev.detsim.runner.common.WholeFile;
+import dev.detsim.runner.output.ReportFile;
+import dev.detsim.runner.output.TestReport;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,9 +11,10 @@ import java.util.Objects;
 record Json(Map<?, ?> members) {
     static Json read(Path file) throws IOException {
         return new Json(
-                Files.exists(file) && dev.detsim.runner.json.Json.read(Files.readString(file)) instanceof Map<?, ?> root
-                        ? root
-                        : Map.of());
+                Files.exists(file)
+                        && dev.detsim.runner.common.exchange.Json.read(Files.readString(file)) instanceof Map<?, ?> root
+                                ? root
+                                : Map.of());
     }
 
     String text(String name) {

@@ -4,7 +4,7 @@ import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static dev.detsim.tests.verdict.Verdict.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.launch.BuildStart;
+import dev.detsim.runner.jvm.launch.BuildStart;
 import dev.detsim.tests.sharing.SharesJvms;
 import java.nio.file.Path;
 import java.time.Duration;

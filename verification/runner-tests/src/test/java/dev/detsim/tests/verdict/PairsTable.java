@@ -5,8 +5,8 @@ import static dev.detsim.tests.verdict.Option.SHARDS;
 import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.launch.PluginDaemon;
-import dev.detsim.runner.launch.ProofLedger;
+import dev.detsim.runner.jvm.launch.PluginDaemon;
+import dev.detsim.runner.jvm.launch.ProofLedger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

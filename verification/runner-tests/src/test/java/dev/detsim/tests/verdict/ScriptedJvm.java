@@ -2,9 +2,9 @@ package dev.detsim.tests.verdict;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
-import dev.detsim.runner.sweep.Subject;
 
 /** A JVM whose runs are decided by a test. Closing it does nothing. */
 record ScriptedJvm(Script script) implements SeedProcess {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import dev.detsim.Sim;
 import dev.detsim.api.Detsim;
 import dev.detsim.junit.Simulation;
-import dev.detsim.runner.summary.SummaryRow;
+import dev.detsim.runner.common.exchange.SummaryRow;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,5 +1,0 @@
-/** The directory of saved plans. */
-@NullMarked
-package dev.detsim.runner.corpus;
-
-import org.jspecify.annotations.NullMarked;

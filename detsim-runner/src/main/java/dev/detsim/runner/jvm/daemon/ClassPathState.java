@@ -1,0 +1,144 @@
+package dev.detsim.runner.jvm.daemon;
+
+import dev.detsim.agent.OwnClasses;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.security.ProtectionDomain;
+import java.security.cert.Certificate;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+
+/**
+ * The files that must stay as they are while a daemon lives: all of its class path, except the class files in the project's packages. Libraries
+ * and the JDK may remember what they have read from a resource, so resources count too.
+ */
+final class ClassPathState {
+    private static final String CLASS = ".class";
+
+    private final List<Path> classPath;
+    private final List<Path> otherFiles;
+    private final Predicate<String> canReload;
+    private final Set<String> ofLibraries = new HashSet<>();
+    private final Set<String> packages = new TreeSet<>();
+    private final Map<Path, String> versions;
+    private final List<Path> classFiles = new ArrayList<>();
+
+    /**
+     * Reads the current state.
+     *
+     * @param otherFiles files and directories that must not be replaced, such as the JDK's image and the working directory
+     * @param canReload  tells whether the classes of a package can be loaded anew
+     */
+    ClassPathState(List<Path> classPath, List<Path> otherFiles, Predicate<String> canReload) throws IOException {
+        this.classPath = classPath;
+        this.otherFiles = otherFiles;
+        this.canReload = canReload;
+        var ofOwnJars = new HashSet<String>();
+        for (var jar : classPath.stream().filter(Files::isRegularFile).toList()) {
+            (isOwn(jar) ? ofOwnJars : ofLibraries).addAll(packagesOf(jar));
+        }
+        ofOwnJars.stream().filter(this::isOfProject).forEach(packages::add);
+        versions = versions(packages);
+    }
+
+    private static boolean isOwn(Path jar) throws IOException {
+        return OwnClasses
+                .contain(new ProtectionDomain(new CodeSource(jar.toUri().toURL(), (Certificate[]) null), null));
+    }
+
+    /** A class loader ignores a file that is no jar. */
+    private static Set<String> packagesOf(Path jar) {
+        try (var zip = new ZipFile(jar.toFile())) {
+            return zip.stream().map(ZipEntry::getName).filter(ClassPathState::isClass).map(ClassPathState::packageOf)
+                    .collect(Collectors.toUnmodifiableSet());
+        } catch (IOException noJar) {
+            return Set.of();
+        }
+    }
+
+    private static boolean isClass(String name) {
+        return name.endsWith(CLASS) && !name.endsWith("module-info" + CLASS);
+    }
+
+    private static String packageOf(String classFile) {
+        String name = classFile.startsWith("META-INF/") ? classFile.replaceFirst("^META-INF/versions/\\d+/", "")
+                : classFile;
+        return name.substring(0, Math.max(0, name.lastIndexOf('/'))).replace('/', '.');
+    }
+
+    /** The classes of one package need one loader, so a package that a library has too stays with the library. */
+    private boolean isOfProject(String name) {
+        return !ofLibraries.contains(name) && canReload.test(name);
+    }
+
+    /** Returns the packages whose classes are loaded anew for each build. */
+    Set<String> packages() {
+        return packages;
+    }
+
+    /** Returns the files of those classes that are in directories, as of the last comparison. */
+    List<Path> classFiles() {
+        return classFiles;
+    }
+
+    /** Returns the first difference from the files as they are now. */
+    Optional<String> change() throws IOException {
+        var found = new TreeSet<String>();
+        var now = versions(found);
+        return Stream.concat(versions.keySet().stream(), now.keySet().stream())
+                .filter(file -> !versions.getOrDefault(file, "").equals(now.get(file))).findFirst()
+                .map(file -> "[" + file + "] has changed")
+                .or(() -> found.stream().filter(name -> !packages.contains(name)).findFirst()
+                        .map(name -> "the package [" + name + "] is new"));
+    }
+
+    private Map<Path, String> versions(Set<String> foundPackages) throws IOException {
+        var all = new TreeMap<Path, String>();
+        classFiles.clear();
+        for (var file : otherFiles) {
+            all.put(file, FileVersions.stamp(file));
+        }
+        for (var entry : classPath) {
+            if (Files.isDirectory(entry)) {
+                all.put(entry, "directory");
+                addDirectory(entry, all, foundPackages);
+            } else {
+                all.put(entry, FileVersions.stamp(entry));
+            }
+        }
+        return all;
+    }
+
+    /** In some IDEs, detsim's reports are in the folder {@code detsim} among the classes. */
+    private void addDirectory(Path root, Map<Path, String> all, Set<String> foundPackages) throws IOException {
+        try (var files = Files.find(root, Integer.MAX_VALUE, (_, attributes) -> attributes.isRegularFile(),
+                FileVisitOption.FOLLOW_LINKS)) {
+            for (var file : files.toList()) {
+                String name = root.relativize(file).toString().replace(File.separatorChar, '/');
+                if (isClass(name) && isOfProject(packageOf(name))) {
+                    foundPackages.add(packageOf(name));
+                    classFiles.add(file);
+                } else if (isClass(name)) {
+                    all.put(file, FileVersions.stamp(file));
+                } else if (!name.startsWith("detsim/")) {
+                    all.put(file, FileVersions.content(file));
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.detsim.runner.jvm.daemon;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.Arrays;
+import java.util.zip.CRC32;
+
+/** Texts that differ if a file has changed. */
+final class FileVersions {
+    /** A larger file is compared by its date. */
+    private static final long LARGEST_READ = 1 << 20;
+
+    private FileVersions() {
+    }
+
+    /** Returns a version that changes when a file is written or replaced. */
+    static String stamp(Path file) throws IOException {
+        if (!Files.exists(file)) {
+            return "absent";
+        }
+        var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+        return attributes.fileKey() + (attributes.isDirectory() ? ""
+                : " " + attributes.size() + " " + attributes.lastModifiedTime().toInstant());
+    }
+
+    /** Returns a version that stays if a build copies the same file again. */
+    static String content(Path file) {
+        try {
+            if (!Files.isRegularFile(file)) {
+                return Files.isDirectory(file) ? "directory" : Files.exists(file) ? "special" : "absent";
+            } else if (Files.size(file) > LARGEST_READ) {
+                return stamp(file);
+            }
+            var sum = new CRC32();
+            sum.update(Files.readAllBytes(file));
+            return Files.size(file) + " " + sum.getValue();
+        } catch (IOException e) {
+            return "unreadable";
+        }
+    }
+
+    /** Returns a version that changes with the names in a directory. */
+    static String listing(Path directory) {
+        String[] names = directory.toFile().list();
+        return names == null ? "unreadable" : String.join("/", Arrays.stream(names).sorted().toList());
+    }
+}

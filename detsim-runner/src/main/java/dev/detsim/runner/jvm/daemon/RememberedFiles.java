@@ -1,0 +1,112 @@
+package dev.detsim.runner.jvm.daemon;
+
+import dev.detsim.core.run.ProjectScope;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Function;
+
+/**
+ * The files outside the class path that a daemon may remember, each with its version at the first lookup. A file counts even if it did not
+ * exist. Examples are the JDK's security properties, and the configuration of the logger that the JDK itself uses.
+ *
+ * <p>{@link Readers} tells from the stack whether the result of a lookup can outlive the build. A file that such code writes, such as a
+ * log, may change, but must not disappear.
+ */
+final class RememberedFiles {
+    /** The kernel makes these files up whenever they are read. */
+    private static final List<String> OF_THE_KERNEL = List.of("/proc", "/sys", "/dev");
+
+    private final List<String> ignored = new ArrayList<>(OF_THE_KERNEL);
+    private final Readers readers;
+    private final Map<Path, String> contents = new ConcurrentSkipListMap<>();
+    private final Map<Path, String> listings = new ConcurrentSkipListMap<>();
+    /** Tells for each written file whether it existed after the last build. */
+    private final Map<Path, Boolean> outputs = new ConcurrentSkipListMap<>();
+
+    /** Creates an empty record. {@link ClassPathState} watches the class path. */
+    private RememberedFiles(Readers readers, String classPath) {
+        this.readers = readers;
+        for (String entry : classPath.split(File.pathSeparator, -1)) {
+            var file = new File(entry);
+            ignored.add(file.getAbsolutePath());
+            ignored.add(realPath(file));
+        }
+    }
+
+    /** The class loader uses this form. */
+    private static String realPath(File file) {
+        try {
+            return file.getCanonicalPath();
+        } catch (IOException e) {
+            return file.getAbsolutePath();
+        }
+    }
+
+    /** Starts to record the lookups of this JVM. */
+    static RememberedFiles watch(Readers readers) {
+        var files = new RememberedFiles(readers, System.getProperty("java.class.path"));
+        // The listeners also run while a class is loaded, and must then find their own classes ready.
+        files.read(System.getProperty("java.home"));
+        FileVersions.listing(Path.of(System.getProperty("java.home")));
+        ProjectScope.watchFiles(files::read, files::listed, files::written);
+        return files;
+    }
+
+    private void read(String name) {
+        note(name, contents, FileVersions::content);
+    }
+
+    private void listed(String name) {
+        note(name, listings, FileVersions::listing);
+    }
+
+    private void written(String name) {
+        note(name, outputs, _ -> false);
+    }
+
+    private <V> void note(String name, Map<Path, V> versions, Function<Path, V> version) {
+        if (isIgnored(name) || !readers.mayRemember()) {
+            return;
+        }
+        try {
+            versions.computeIfAbsent(Path.of(name).toAbsolutePath(), version);
+        } catch (InvalidPathException noFile) {
+            // No file can ever have this name.
+        }
+    }
+
+    private boolean isIgnored(String name) {
+        for (String root : ignored) {
+            if (name.startsWith(root) && (name.length() == root.length() || name.charAt(root.length()) == '/')) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Notes which of the written files the build has left. */
+    void endBuild() {
+        outputs.replaceAll((file, _) -> Files.exists(file));
+    }
+
+    /** Returns the first difference from the files as they are now. */
+    Optional<String> change() {
+        return change(contents, FileVersions::content).or(() -> change(listings, FileVersions::listing))
+                .or(() -> outputs.entrySet().stream().filter(file -> file.getValue() && !Files.exists(file.getKey()))
+                        .findFirst().map(file -> "[" + file.getKey() + "] was deleted"));
+    }
+
+    private Optional<String> change(Map<Path, String> versions, Function<Path, String> version) {
+        return versions.entrySet().stream().filter(file -> !outputs.containsKey(file.getKey()))
+                .filter(file -> !file.getValue().equals(version.apply(file.getKey()))).findFirst()
+                .map(file -> "[" + file.getKey() + "] has changed");
+    }
+}
