@@ -6,17 +6,17 @@ import java.util.List;
 /**
  * What an oracle has found in one run with an injected error.
  *
- * @param isStrong whether the evidence is good enough to fail a build
+ * @param isFailure whether the evidence is good enough to fail a build
  * @param place    the line of the main code that most likely needs the fix
  * @param cause    the {@linkplain CallError#noun kind} of the injected fault
  * @param isOfClass whether all such findings in its class are one, because they follow from one design
  * @param details  the lines about the failed call, its handler and the state afterwards
  */
-public record HandlingBug(HandlingOracle oracle, boolean isStrong, StackTraceElement place, String cause,
+public record HandlingBug(HandlingOracle oracle, boolean isFailure, StackTraceElement place, String cause,
         boolean isOfClass, List<String> details) {
     /** Orders bugs by their severity, the worst first. */
     public static final Comparator<HandlingBug> WORST_FIRST =
-            Comparator.comparing((HandlingBug bug) -> !bug.isStrong).thenComparing(HandlingBug::oracle)
+            Comparator.comparing((HandlingBug bug) -> !bug.isFailure).thenComparing(HandlingBug::oracle)
                     .thenComparing(bug -> !bug.cause.equals(CallError.IO_ERROR));
 
     /** Returns the class and the method of its place. */

@@ -84,7 +84,7 @@ public sealed interface Bug {
 
         /** Returns its level under some rules. */
         public Finding.Level level(SymptomRules rules) {
-            return details.isStrong() || rules.mode() == SymptomRules.Mode.FAIL ? Finding.Level.FAILURE
+            return details.isFailure() || rules.mode() == SymptomRules.Mode.FAIL ? Finding.Level.FAILURE
                     : Finding.Level.NOTICE;
         }
     }

@@ -71,7 +71,7 @@ final class FailureIds {
     synchronized EntryId of(HandlingBug bug) {
         var id = EntryId.parse(bug.oracle().isOfMethod() ? FileNames.hash(withoutOverload(bug) + overloadOf(bug))
                 : withoutOverload(bug));
-        return bug.isStrong() ? id : id.needing(List.of(Need.NOTICE));
+        return bug.isFailure() ? id : id.needing(List.of(Need.NOTICE));
     }
 
     /** Returns the same as earlier releases have printed it. */

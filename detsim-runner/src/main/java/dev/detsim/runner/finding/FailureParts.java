@@ -53,7 +53,7 @@ record FailureParts(FailureIds ids, String test, String testId, Symptoms symptom
         var stated = new StatedFailure(ErrorHandlingError.class.getName(), bug.method(), bug.oracle().headline());
         var worse = Stream.of(HandlingOracle.values())
                 .flatMap(oracle -> Stream.of(true, false)
-                        .map(isStrong -> new HandlingBug(oracle, isStrong, bug.place(), bug.cause(), bug.isOfClass(),
+                        .map(isFailure -> new HandlingBug(oracle, isFailure, bug.place(), bug.cause(), bug.isOfClass(),
                                 List.of())))
                 .filter(other -> other.identity().equals(bug.identity())
                         && HandlingBug.WORST_FIRST.compare(other, bug) <= 0);

@@ -151,7 +151,7 @@ final class HandlingSearches {
 
         @Override
         public boolean counts(Bug.Handling bug) {
-            return bug.details().isStrong() || bug.asNotice().filter(rules::counts).isPresent();
+            return bug.details().isFailure() || bug.asNotice().filter(rules::counts).isPresent();
         }
 
         @Override

@@ -53,12 +53,12 @@ final class Verdicts {
     }
 
     /** Adds a bug, with a description of the state after the error. */
-    void add(HandlingOracle oracle, boolean isStrong, StackTraceElement place, String after) {
-        add(oracle, isStrong, place, List.of(after));
+    void add(HandlingOracle oracle, boolean isFailure, StackTraceElement place, String after) {
+        add(oracle, isFailure, place, List.of(after));
     }
 
     /** Does the same with a description of several lines. */
-    void add(HandlingOracle oracle, boolean isStrong, StackTraceElement place, List<String> after) {
+    void add(HandlingOracle oracle, boolean isFailure, StackTraceElement place, List<String> after) {
         var details = new ArrayList<>(List.of("place:   " + Location.brief(place), "fault:   " + fault(),
                 "         " + frames(), "handled: " + handlers(), "after:   " + after.getFirst()));
         after.stream().skip(1).forEach(line -> details.add("         " + line));
@@ -67,7 +67,7 @@ final class Verdicts {
                 oracle == HandlingOracle.LEFTOVER
                         || ((oracle == HandlingOracle.RESULT || oracle == HandlingOracle.SILENCE)
                                 && error.absorber().isPresent());
-        bugs.add(new HandlingBug(oracle, isStrong && canFail(), place, error.planned.error().noun(),
+        bugs.add(new HandlingBug(oracle, isFailure && canFail(), place, error.planned.error().noun(),
                 isOfClass, List.copyOf(details)));
     }
 
@@ -93,7 +93,7 @@ final class Verdicts {
     }
 
     private static boolean isIndependent(HandlingBug bug) {
-        return bug.isStrong() || bug.oracle() == HandlingOracle.LEAK || bug.oracle() == HandlingOracle.LEFTOVER;
+        return bug.isFailure() || bug.oracle() == HandlingOracle.LEAK || bug.oracle() == HandlingOracle.LEFTOVER;
     }
 
     private String fault() {

@@ -351,7 +351,7 @@ public final class HandlingSearch implements CaseSearch<HandlingResults> {
                 + (bug.isOfClass() && listener.isKnown(found.bug()) ? " known" : "");
         Found earlier = findings.get(key);
         findings.merge(key, found, Found::plus);
-        if (bug.isStrong() && (earlier == null || !earlier.bug().details().isStrong())) {
+        if (bug.isFailure() && (earlier == null || !earlier.bug().details().isFailure())) {
             listener.found(ran.driver.subject, found);
         }
     }
