@@ -64,7 +64,7 @@ public final class DetsimCollector implements Runnable {
         hasHeldReferent |= DetsimLoaders.isOfProcess(loader)
                 || (referent instanceof Thread thread && thread != DetsimThreadHooks.currentThread());
         // Libraries keep their weak caches in subclasses.
-        hasHeldReferent |= !hasHeldReferent && !DetsimNatives.isOfProgram(reference.getClass()) && isCalledByProgram();
+        hasHeldReferent |= !hasHeldReferent && DetsimOrigin.isJdk(reference.getClass()) && isCalledByProgram();
     }
 
     private static boolean isCalledByProgram() {
@@ -73,7 +73,7 @@ public final class DetsimCollector implements Runnable {
             return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                     .walk(frames -> frames
                             .dropWhile(frame -> frame.getClassName().matches("java\\.lang\\.(ref\\.|Detsim).*"))
-                            .limit(1).anyMatch(frame -> DetsimNatives.isOfProgram(frame.getDeclaringClass())));
+                            .limit(1).anyMatch(frame -> !DetsimOrigin.isJdk(frame.getDeclaringClass())));
         } finally {
             DetsimMode.exitReal();
         }

@@ -94,7 +94,7 @@ public final class DetsimEnvironmentHooks {
         Objects.requireNonNull(object, "obj");
         var cleanup = new DetsimCleanup(Objects.requireNonNull(action, "action"));
         DetsimCollector collector = DetsimCollector.current();
-        if (collector != null && DetsimNatives.isOfProgram(action.getClass())) {
+        if (collector != null && !DetsimOrigin.isJdk(action.getClass())) {
             collector.cleanLater(object, cleanup);
         }
         return cleanup;

@@ -32,7 +32,7 @@ public final class DetsimEscapeHooks {
 
     /** {@code System.load}. */
     public static boolean load(Runtime runtime, Class<?> caller, String file) {
-        if (DetsimWorld.current() == null || !DetsimNatives.isOfProgram(caller)) {
+        if (DetsimWorld.current() == null || DetsimOrigin.isJdk(caller)) {
             return false;
         }
         checkAdmitted(caller, "java.lang.System.load(\"" + file + "\")");
@@ -65,14 +65,14 @@ public final class DetsimEscapeHooks {
 
     /** It has loaded a library, in real mode. */
     public static void loaded(Runtime runtime, Class<?> caller, String file) {
-        if (DetsimNatives.isOfProgram(caller) && DetsimNatives.admits(caller.getName())) {
+        if (!DetsimOrigin.isJdk(caller) && DetsimNatives.admits(caller.getName())) {
             DetsimNatives.loaded(caller, file);
         }
     }
 
     /** {@code System.loadLibrary}. */
     public static boolean loadLibrary(Runtime runtime, Class<?> caller, String name) {
-        if (DetsimWorld.current() == null || !DetsimNatives.isOfProgram(caller)) {
+        if (DetsimWorld.current() == null || DetsimOrigin.isJdk(caller)) {
             return false;
         }
         checkAdmitted(caller, "java.lang.System.loadLibrary(\"" + name + "\")");

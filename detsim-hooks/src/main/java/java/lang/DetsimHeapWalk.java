@@ -102,7 +102,7 @@ public final class DetsimHeapWalk {
         if (known == null) {
             known = new long[0];
             for (Class<?> level = type; level != null && !isOpaque(type); level = level.getSuperclass()) {
-                known = level == Reference.class || isOfSimulator(level) ? known : withFieldsOf(level, known);
+                known = level == Reference.class || isOfDetsim(level.getName()) ? known : withFieldsOf(level, known);
             }
             offsets.put(type, known);
         }
@@ -115,9 +115,8 @@ public final class DetsimHeapWalk {
                 || DetsimContinuation.class.isAssignableFrom(type) || DetsimCarrier.class.isAssignableFrom(type);
     }
 
-    private static boolean isOfSimulator(Class<?> type) {
-        return type.getName()
-                .matches("java\\.lang\\.Detsim.*|dev\\.detsim\\.(core|net|fs|natives|runner|junit|agent)\\..*");
+    private static boolean isOfDetsim(String name) {
+        return DetsimOrigin.isHook(name) || DetsimOrigin.isSimulator(name) || DetsimOrigin.isAgent(name);
     }
 
     private static long[] withFieldsOf(Class<?> type, long[] others) {

@@ -73,8 +73,7 @@ public final class DetsimHiddenClassHooks {
         boolean isHandleProxy = name.startsWith("jdk.MHProxy") || name.startsWith("jdk/MHProxy");
         int hostEnd = isHandleProxy ? name.length() : name.indexOf(DetsimHashes.LAMBDA);
         // The rewriter links lambdas of the JDK and of the agent itself.
-        boolean isOfApplication = loader != null && loader != ClassLoader.getPlatformClassLoader()
-                && !name.startsWith("dev/detsim/agent/");
+        boolean isOfApplication = !DetsimOrigin.isJdk(loader) && !name.startsWith("dev/detsim/agent/");
         if (agent == null || hostEnd < 0 || !isOfApplication && !isHandleProxy) {
             return classFile;
         }

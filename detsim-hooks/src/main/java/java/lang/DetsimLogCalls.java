@@ -128,7 +128,7 @@ public final class DetsimLogCalls {
         DetsimMode.enterReal();
         try {
             return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                    .dropWhile(name -> name.startsWith("java.lang.Detsim")).skip(1).limit(1)
+                    .dropWhile(DetsimOrigin::isHook).skip(1).limit(1)
                     .anyMatch(name -> name.matches(LIBRARIES)));
         } finally {
             DetsimMode.exitReal();

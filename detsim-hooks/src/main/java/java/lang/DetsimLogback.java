@@ -82,7 +82,7 @@ final class DetsimLogback {
     /** Returns the name of the class that called the running method of {@code Logger}. */
     static String caller() {
         return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .filter(name -> !name.startsWith("java.lang.Detsim") && !name.equals(LOGGER)).findFirst().orElse(""));
+                .filter(name -> !DetsimOrigin.isHook(name) && !name.equals(LOGGER)).findFirst().orElse(""));
     }
 
     /** Loads a Logback type through the class loader of {@code beside}. */

@@ -20,8 +20,7 @@ final class DetsimLoggedObjects {
     /** The loggers whose destinations are known. Other classes of a logging library may return the text to the program. */
     private static final Pattern LOGGERS = Pattern.compile("(ch.qos.logback.classic|org.apache.logging.log4j.core"
             + "|java.util.logging).Logger|org.slf4j.(simple|impl).SimpleLogger");
-    /** Includes the JDK, which formats collections and messages. */
-    private static final Pattern LIBRARIES = Pattern.compile("(java|jdk|sun)[.].*|" + DetsimLogCalls.LIBRARIES);
+    private static final Pattern LIBRARIES = Pattern.compile(DetsimLogCalls.LIBRARIES);
 
     /** The most recent object is the first. */
     private final ArrayDeque<Numbered> objects = new ArrayDeque<>();
@@ -92,7 +91,7 @@ final class DetsimLoggedObjects {
     /** Returns whether a logger formats the object, with only logging libraries and the JDK in between. The program's code could keep the text. */
     private static boolean isInLogger() {
         return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName)
-                .takeWhile(name -> LIBRARIES.matcher(name).matches())
+                .takeWhile(name -> DetsimOrigin.isJdkName(name) || LIBRARIES.matcher(name).matches())
                 .anyMatch(name -> LOGGERS.matcher(name).matches()));
     }
 }

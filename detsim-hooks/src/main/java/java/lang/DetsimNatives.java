@@ -44,11 +44,6 @@ public final class DetsimNatives {
         }
     }
 
-    /** Whether a class is the program's, and none of the JDK. */
-    static boolean isOfProgram(Class<?> caller) {
-        return caller.getClassLoader() != null && caller.getClassLoader() != ClassLoader.getPlatformClassLoader();
-    }
-
     /** Whether the library of a class may be loaded in worlds. */
     static boolean admits(String className) {
         DetsimMode.enterReal();
@@ -74,8 +69,7 @@ public final class DetsimNatives {
         try {
             for (StackTraceElement frame : new Throwable().getStackTrace()) {
                 String name = frame.getClassName();
-                if (!name.startsWith("java.") && !name.startsWith("jdk.") && !name.startsWith("sun.")
-                        && !name.startsWith("dev.detsim.core.")) {
+                if (!DetsimOrigin.isJdkName(name) && !name.startsWith("dev.detsim.core.")) {
                     return name;
                 }
             }

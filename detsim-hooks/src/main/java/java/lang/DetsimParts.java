@@ -49,10 +49,7 @@ final class DetsimParts {
 
     /** Neither the JDK's nor the simulator's. */
     static boolean isOfUser(Class<?> c) {
-        ClassLoader loader = c.getClassLoader();
-        return loader != null && loader != ClassLoader.getPlatformClassLoader()
-                && !c.getName().startsWith("dev.detsim.core.") && !c.getName().startsWith("dev.detsim.natives.")
-                && !c.getName().startsWith("dev.detsim.agent.");
+        return !DetsimOrigin.isJdk(c) && !DetsimOrigin.isCore(c.getName()) && !DetsimOrigin.isAgent(c.getName());
     }
 
     private static boolean isContainer(Class<?> c) {

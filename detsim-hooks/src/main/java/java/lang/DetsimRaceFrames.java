@@ -78,7 +78,7 @@ public final class DetsimRaceFrames {
                     }
                     continue;
                 }
-                isInHook &= name.startsWith("java.lang.Detsim");
+                isInHook &= DetsimOrigin.isHook(name);
                 if (isOfMethod(name, frame.getMethodName())) {
                     return true;
                 }

@@ -10,8 +10,6 @@ import java.util.List;
  * tables of the program.
  */
 final class ClassHashes {
-    private static final String AGENT = "dev.detsim.agent";
-
     private ClassHashes() {
     }
 
@@ -33,7 +31,8 @@ final class ClassHashes {
         List<Class<?>> loaded = loaded(instrumentation);
         loaded.forEach(DetsimHashes::seedClass);
         List<Class<?>> strange = loaded.stream().filter(DetsimHashes::isStrange).toList();
-        if (!strange.isEmpty() && loaded.stream().noneMatch(ClassHashes::isOfProgram)) {
+        if (!strange.isEmpty() && loaded.stream()
+                .allMatch(type -> DetsimOrigin.isJdk(type) || DetsimOrigin.isAgent(type.getPackageName() + "."))) {
             DetsimClassTables.renew(strange);
         }
         loaded.forEach(DetsimHashes::prehashed);
@@ -45,11 +44,5 @@ final class ClassHashes {
             loaded.add(c);
         }
         return loaded;
-    }
-
-    private static boolean isOfProgram(Class<?> type) {
-        ClassLoader loader = type.getClassLoader();
-        return loader != null && loader != ClassLoader.getPlatformClassLoader()
-                && !type.getPackageName().startsWith(AGENT);
     }
 }

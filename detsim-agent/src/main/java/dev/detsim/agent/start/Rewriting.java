@@ -82,8 +82,7 @@ final class Rewriting implements ClassFileTransformer {
 
     private static boolean isOfApplication(@Nullable Module module, @Nullable ClassLoader loader,
             @Nullable String name) {
-        return module != null && loader != null && loader != ClassLoader.getPlatformClassLoader()
-                && !CachedModules.contains(module)
+        return module != null && !DetsimOrigin.isJdk(loader) && !CachedModules.contains(module)
                 && (name == null || !Exclusions.contains(name) && !name.endsWith(DetsimClasses.HOLDER));
     }
 

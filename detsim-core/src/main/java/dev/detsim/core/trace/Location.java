@@ -24,8 +24,7 @@ public record Location(Optional<String> jdkCall, Optional<StackTraceElement> fra
 
     /** Returns whether a frame means something to users, unlike those of detsim. */
     public static boolean isShown(StackTraceElement frame) {
-        return !ProgramFrames.isDetsim(frame) && !frame.getClassName().startsWith("dev.detsim.postgres.")
-                && !frame.getClassName().startsWith("dev.detsim.servers.")
+        return !ProgramFrames.isDetsim(frame) && !ProgramFrames.isRelay(frame.getClassName())
                 && !ADDED.matcher(frame.getMethodName()).matches();
     }
 

@@ -33,6 +33,11 @@ public final class ProgramFrames {
         return DETSIM.matcher(className).matches();
     }
 
+    /** Returns whether a class makes the calls of a real server. Some are loaded from a directory, as the project's own are. */
+    public static boolean isRelay(String className) {
+        return className.startsWith("dev.detsim.postgres.") || className.startsWith("dev.detsim.servers.");
+    }
+
     /** Returns whether a frame belongs to the program, and not to detsim, the JDK or a test library. */
     public static boolean isOfProgram(StackTraceElement frame) {
         return isOfProgram(frame.getClassName());

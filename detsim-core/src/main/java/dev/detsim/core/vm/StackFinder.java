@@ -20,11 +20,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the stacks of threads, whether they run or not, without what is detsim's own. */
 public final class StackFinder {
     private static final int FRAMES = 24;
-    /** The modules above the core, and how they call a test. */
-    private static final List<String> MACHINERY =
-            List.of("dev.detsim.fs.", "dev.detsim.net.", "dev.detsim.runner.", "dev.detsim.junit.",
-                    "dev.detsim.workload.",
-                    "java.lang.reflect.", "jdk.internal.reflect.");
 
     private final Threads threads;
     private final OwnCode own = new OwnCode();
@@ -212,12 +207,9 @@ public final class StackFinder {
 
     /** Whether a frame belongs to the program, or to what it calls. */
     static boolean isUsers(StackTraceElement frame) {
-        for (String prefix : MACHINERY) {
-            if (frame.getClassName().startsWith(prefix)) {
-                return false;
-            }
-        }
-        return !ThreadReport.isOurs(frame);
+        String name = frame.getClassName();
+        return !(ThreadReport.isOurs(frame) || DetsimOrigin.isSimulator(name) || DetsimOrigin.isWorkload(name)
+                || name.startsWith("java.lang.reflect.") || name.startsWith("jdk.internal.reflect."));
     }
 
     private static StackTraceElement[] frames(@Nullable SimThread seen, @Nullable SimThread running) {

@@ -139,8 +139,7 @@ public final class ThreadReport {
     /** Whether a frame is not the program's, but of what runs it. */
     public static boolean isOurs(StackTraceElement e) {
         String c = e.getClassName();
-        return c.startsWith("java.lang.Detsim") || c.startsWith("java.lang.VirtualThread")
-                || c.startsWith("jdk.internal.vm.") || c.startsWith("dev.detsim.core.")
-                || c.startsWith("dev.detsim.natives.");
+        return DetsimOrigin.isHook(c) || DetsimOrigin.isCore(c) || c.startsWith("java.lang.VirtualThread")
+                || c.startsWith("jdk.internal.vm.");
     }
 }

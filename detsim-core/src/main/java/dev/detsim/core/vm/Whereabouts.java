@@ -79,7 +79,7 @@ public record Whereabouts(List<StackTraceElement> stack, Optional<StackTraceElem
 
     static boolean isOfJdk(StackTraceElement frame) {
         String module = frame.getModuleName();
-        return module != null && (module.startsWith("java.") || module.startsWith("jdk."));
+        return module != null && DetsimOrigin.isJdkName(module);
     }
 
     /** Of threads and locks: what uses them says more. */

@@ -21,12 +21,13 @@ final class Waits extends DetsimWaits {
             "java\\.lang\\.(Object|VirtualThread|System\\$1|Detsim.*)|java\\.util\\.concurrent\\.locks\\.LockSupport|"
                     + "java\\.util\\.concurrent\\.locks\\.\\w+\\$ConditionObject|"
                     + Waits.class.getName());
-    private static final Pattern OURS =
-            Pattern.compile("dev\\.detsim\\.(core|fs|net|natives|runner|junit|workload)\\..*");
     private static final ClassValue<Role> ROLES = new ClassValue<>() {
         @Override
         protected Role computeValue(Class<?> type) {
-            return BELOW.matcher(type.getName()).matches() ? Role.BELOW : isOfProgram(type) ? Role.PROGRAM : Role.OTHER;
+            String name = type.getName();
+            boolean isOther =
+                    DetsimOrigin.isJdk(type) || DetsimOrigin.isSimulator(name) || DetsimOrigin.isWorkload(name);
+            return BELOW.matcher(name).matches() ? Role.BELOW : isOther ? Role.OTHER : Role.PROGRAM;
         }
     };
 
@@ -85,11 +86,5 @@ final class Waits extends DetsimWaits {
         } finally {
             DetsimMode.exitReal();
         }
-    }
-
-    private static boolean isOfProgram(Class<?> type) {
-        ClassLoader loader = type.getClassLoader();
-        return loader != null && loader != ClassLoader.getPlatformClassLoader()
-                && !OURS.matcher(type.getName()).matches();
     }
 }

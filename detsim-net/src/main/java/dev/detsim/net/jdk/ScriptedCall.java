@@ -23,7 +23,7 @@ public final class ScriptedCall {
         Optional<String> name = RealMode.get(() -> StackWalker.getInstance()
                 .walk(frames -> frames.dropWhile(ScriptedCall::isOwn).findFirst())
                 .filter(frame -> !frame.getClassName().startsWith("dev.detsim.core.")
-                        && !frame.getClassName().startsWith("dev.detsim.workload."))
+                        && !DetsimOrigin.isWorkload(frame.getClassName()))
                 .map(frame -> verb + " at " + location(frame)));
         name.ifPresent(own -> context.count(ScriptedCounters.CALLS + own, 1));
         return name.map(own -> new ScriptedCall(context, own));

@@ -98,24 +98,19 @@ public final class SeedReads implements Seed.Recorder {
     }
 
     private static boolean isVisible(Class<?> type) {
-        return isOfJdk(type) ? !AutoCloseable.class.isAssignableFrom(type) : !isOfJUnit(type);
+        return DetsimOrigin.isJdk(type) ? !AutoCloseable.class.isAssignableFrom(type) : !isOfJUnit(type);
     }
 
     /** Returns whether the innermost caller outside the JDK and the simulator is detsim's engine. */
     private static boolean isCalledByDetsim() {
-        return STACK.walk(frames -> frames.map(StackFrame::getDeclaringClass).filter(type -> !isOfJdk(type))
+        return STACK.walk(frames -> frames.map(StackFrame::getDeclaringClass).filter(type -> !DetsimOrigin.isJdk(type))
                 .map(Class::getName).dropWhile(name -> name.startsWith("dev.detsim.core.")).limit(1)
                 .allMatch(ProgramFrames::isDetsim));
     }
 
     private static boolean hasProgramOnStack() {
         return STACK.walk(frames -> frames.map(StackFrame::getDeclaringClass)
-                .anyMatch(type -> !isOfJdk(type) && !isOfJUnit(type)));
-    }
-
-    @SuppressWarnings("ReferenceEquality")
-    private static boolean isOfJdk(Class<?> type) {
-        return type.getClassLoader() == null || type.getClassLoader() == ClassLoader.getPlatformClassLoader();
+                .anyMatch(type -> !DetsimOrigin.isJdk(type) && !isOfJUnit(type)));
     }
 
     /** JUnit 4's rules and parallel runners hand times and threads to the test. */

@@ -35,8 +35,6 @@ public final class FrameRoles {
     /** The name of a generated class can differ between JVMs. The classes that run Kafka and containers belong to detsim. */
     private static final Pattern UNNAMED = Pattern.compile(
             ".*(\\$\\$|\\$Proxy|\\$Mockito|\\$ByteBuddy).*|.*_(Subclass|ClientProxy|Bean)|((com\\.)?sun|javax|dev\\.detsim\\.(kafka|testcontainers))\\..*");
-    /** The classes that make the calls of a native server. Some are loaded from a directory, as the project's own are. */
-    private static final Pattern RELAYS = Pattern.compile("dev\\.detsim\\.(postgres|servers)\\..*");
     private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     /** Matches names such as test-classes, test, integrationTest, testFixtures and shop-1.0-tests.jar. */
     private static final Pattern TEST_OUTPUT = Pattern.compile("test([A-Z-].*)?|.*Test|.*-(tests|test-fixtures)\\.jar");
@@ -84,7 +82,7 @@ public final class FrameRoles {
      * @param main   what counts as main code besides the project's own
      */
     public Role of(String name, Function<String, @Nullable Class<?>> loader, MainNames main) {
-        boolean mayBeProgram = ProgramFrames.isOfProgram(name) && !RELAYS.matcher(name).matches();
+        boolean mayBeProgram = ProgramFrames.isOfProgram(name) && !ProgramFrames.isRelay(name);
         Class<?> type = mayBeProgram && (identifiesStack(name) || name.contains("$$")) ? loader.apply(name) : null;
         // Kotlin and Scala give such names to the user's code too. Only a generated class lacks a class file.
         boolean isProgram = mayBeProgram && (identifiesStack(name) || (type != null && !name.contains("CGLIB")

@@ -92,7 +92,7 @@ public final class Handovers {
         }
         int instruction = thread.positions.current().site();
         Actor actor = actors.computeIfAbsent(thread.number, _ -> new Actor(thread, ThreadReport.name(thread),
-                !thread.visible().getClass().getName().startsWith("dev.detsim.workload.")));
+                !DetsimOrigin.isWorkload(thread.visible().getClass().getName())));
         if (!actor.takesPart || instruction == YIELD) {
             return;
         }
