@@ -36,6 +36,16 @@ public final class OptionLookup {
         return value == null ? "" : value;
     }
 
+    /** Returns whether a value is a word for true, in any case. */
+    public static boolean isTrue(String value) {
+        return List.of("true", "yes", "on", "1").contains(value.toLowerCase(Locale.ROOT));
+    }
+
+    /** Returns whether a value is a word for false, in any case. */
+    public static boolean isFalse(String value) {
+        return List.of("false", "no", "off", "0").contains(value.toLowerCase(Locale.ROOT));
+    }
+
     /** Returns the names that mean an option, in the order of their precedence: its key, its variable, then the others alphabetically. */
     public static List<String> spellings(Collection<?> names, String key) {
         List<String> found = new ArrayList<>();

@@ -3,7 +3,6 @@ package dev.detsim.agent.start;
 import dev.detsim.agent.AgentException;
 import dev.detsim.agent.option.OptionLookup;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +30,10 @@ record AgentOptions(@Nullable Path cache, boolean debug, Optional<Boolean> stati
         }
 
         boolean isOn(String expected) {
-            return switch (value.toLowerCase(Locale.ROOT)) {
-                case "true", "on", "yes", "1" -> true;
-                case "false", "off", "no", "0" -> false;
-                default -> throw refused(expected);
-            };
+            if (!OptionLookup.isTrue(value) && !OptionLookup.isFalse(value)) {
+                throw refused(expected);
+            }
+            return OptionLookup.isTrue(value);
         }
 
         AgentException refused(String expected) {

@@ -3,9 +3,7 @@ package dev.detsim.agent.start;
 import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.agent.statics.ShareList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +16,6 @@ final class Loggers {
     private static final List<String> PACKAGES = List.of("org.slf4j.", "ch.qos.logback.");
     private static final String OWN = PACKAGES.stream().map(name -> ",-" + name).collect(Collectors.joining());
     private static final String FACTORY = "org/slf4j/LoggerFactory";
-    private static final Set<String> OFF = Set.of("false", "no", "off", "none", "0");
     private static final boolean ASKED_BY_ENVIRONMENT =
             hasOrdinaryTests(key -> OptionLookup.find(System.getenv(), key));
 
@@ -86,6 +83,6 @@ final class Loggers {
     }
 
     private static boolean isOn(@Nullable String value) {
-        return value != null && !OFF.contains(value.toLowerCase(Locale.ROOT));
+        return value != null && !OptionLookup.isFalse(value) && !value.equalsIgnoreCase("none");
     }
 }

@@ -1,8 +1,8 @@
 package dev.detsim.core.race;
 
 import dev.detsim.Race;
+import dev.detsim.core.symptom.IgnoreList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -21,7 +21,6 @@ public record RaceRules(Mode mode, List<String> silent) {
     public static final String EXPECTED =
             "notice, fail, stale or off, optionally followed by names to ignore, such as"
                     + " notice,-com.example.Cache.hits";
-    private static final String NAME = "-[\\p{L}_$][\\p{L}\\p{N}_$.]*";
 
     /** What a race does. */
     public enum Mode {
@@ -40,30 +39,18 @@ public record RaceRules(Mode mode, List<String> silent) {
      * else.
      */
     public static Optional<RaceRules> parse(String text) {
-        List<String> words = List.of(text.split(",", -1));
-        Optional<Mode> mode = Stream.of(Mode.values())
-                .filter(m -> m.name().toLowerCase(Locale.ROOT).equals(words.getFirst())).findFirst();
-        List<String> names = words.subList(1, words.size());
-        return mode.filter(_ -> names.stream().allMatch(name -> name.matches(NAME)))
-                .map(m -> new RaceRules(m, names.stream().map(name -> name.substring(1)).toList()));
+        return IgnoreList.parse(text, Mode.values(), RaceRules::new);
     }
 
     /** Returns the text that {@link #parse} reads. */
     public String text() {
-        return mode.name().toLowerCase(Locale.ROOT) + String.join("", silent.stream().map(",-"::concat).toList());
+        return IgnoreList.text(mode, silent);
     }
 
     /** Whether a race is none by these rules. */
     public boolean silence(Race race) {
-        return silent.stream()
-                .anyMatch(name -> isIn(race.memory().replace(DetsimRace.OBJECT, ""), name)
-                        || isIn(race.first().place(), name)
-                        || isIn(race.second().place(), name));
-    }
-
-    private static boolean isIn(String place, String name) {
-        String rest = place.startsWith(name) ? place.substring(name.length()) : "!";
-        return rest.isEmpty() || name.endsWith(".") || ".($".indexOf(rest.charAt(0)) >= 0;
+        return Stream.of(race.memory().replace(DetsimRace.OBJECT, ""), race.first().place(), race.second().place())
+                .anyMatch(name -> IgnoreList.covers(silent, name));
     }
 
     /** Returns whether a data race can fail a run, so that these rules belong in its plan. */

@@ -1,10 +1,7 @@
 package dev.detsim.core.symptom;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The effect of a {@link LikelyBug} on its test.
@@ -30,20 +27,12 @@ public record SymptomRules(Mode mode, List<String> ignored) {
 
     /** Parses a mode and the names to ignore, each after a comma and a minus sign. Returns empty for any other text. */
     public static Optional<SymptomRules> parse(String text) {
-        List<String> words = List.of(text.split(",", -1));
-        List<String> names = words.subList(1, words.size());
-        return Stream.of(Mode.values()).filter(mode -> word(mode).equals(words.getFirst())).findFirst()
-                .filter(_ -> names.stream().allMatch(name -> name.matches("-[\\p{L}_$][\\p{L}\\p{N}_$.<>-]*")))
-                .map(mode -> new SymptomRules(mode, names.stream().map(name -> name.substring(1)).toList()));
-    }
-
-    private static String word(Mode mode) {
-        return mode.name().toLowerCase(Locale.ROOT);
+        return IgnoreList.parse(text, Mode.values(), SymptomRules::new);
     }
 
     /** Returns the text that {@link #parse} reads. */
     public String text() {
-        return word(mode) + ignored.stream().map(",-"::concat).collect(Collectors.joining());
+        return IgnoreList.text(mode, ignored);
     }
 
     /** Returns the value of the plan option; empty unless these rules can fail a run. */
@@ -51,15 +40,8 @@ public record SymptomRules(Mode mode, List<String> ignored) {
         return mode == Mode.FAIL ? text() : "";
     }
 
-    /** Returns whether a likely bug has an effect. A name also stands for everything in it, as a class does for its methods. */
+    /** Returns whether a likely bug has an effect. */
     public boolean counts(LikelyBug bug) {
-        return mode != Mode.OFF
-                && ignored.stream().noneMatch(outer -> bug.names().stream().anyMatch(name -> isIn(name, outer)));
-    }
-
-    private static boolean isIn(String name, String outer) {
-        return name.startsWith(outer)
-                && (name.length() == outer.length() || outer.endsWith(".")
-                        || ".$".indexOf(name.charAt(outer.length())) >= 0);
+        return mode != Mode.OFF && bug.names().stream().noneMatch(name -> IgnoreList.covers(ignored, name));
     }
 }
