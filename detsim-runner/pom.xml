@@ -16,6 +16,10 @@
     <javadoc.files>dev/detsim/runner/*.java</javadoc.files>
     <java17.sources>dev/detsim/runner/common/exchange/*.java,dev/detsim/runner/common/plugin/*.java,dev/detsim/runner/jvm/launch/*.java,dev/detsim/runner/output/table/*.java</java17.sources>
     <java17.phase>compile</java17.phase>
+    <bundle.phase>process-classes</bundle.phase>
+    <bundle.artifacts>com.google.code.gson:gson</bundle.artifacts>
+    <bundle.from>com.google.gson</bundle.from>
+    <bundle.to>dev.detsim.runner.gson</bundle.to>
   </properties>
   <dependencies>
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-core</artifactId></dependency>
@@ -50,51 +54,8 @@
           <execution><id>default-jar</id><phase>process-classes</phase></execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>org.codehaus.mojo</groupId>
-        <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <!-- A jar that has Gson was up to date. Written once more, it would make other modules compile again. -->
-            <id>runner.shaded</id>
-            <phase>process-classes</phase>
-            <goals><goal>bsh-property</goal></goals>
-            <configuration>
-              <source>
-                jar = new java.util.jar.JarFile(project.getArtifact().getFile());
-                runner.shaded = String.valueOf(jar.getEntry("dev/detsim/runner/gson/Gson.class") != null);
-                jar.close();
-              </source>
-              <properties><property>runner.shaded</property></properties>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-shade-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>shade</id>
-            <phase>process-classes</phase>
-            <goals><goal>shade</goal></goals>
-            <configuration>
-              <skip>${runner.shaded}</skip>
-              <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet><includes><include>com.google.code.gson:gson</include></includes></artifactSet>
-              <relocations>
-                <relocation><pattern>com.google.gson</pattern><shadedPattern>dev.detsim.runner.gson</shadedPattern></relocation>
-              </relocations>
-              <filters>
-                <filter>
-                  <artifact>com.google.code.gson:gson</artifact>
-                  <excludes><exclude>META-INF/**</exclude></excludes>
-                </filter>
-              </filters>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
+      <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId></plugin>
+      <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-shade-plugin</artifactId></plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

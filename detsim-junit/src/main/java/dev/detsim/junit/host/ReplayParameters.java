@@ -1,8 +1,8 @@
 package dev.detsim.junit.host;
 
 import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.jvm.Replays;
-import dev.detsim.runner.option.Knob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,10 +1,8 @@
 package dev.detsim.junit.suite;
 
-import dev.detsim.runner.option.Form;
+import dev.detsim.agent.option.OptionLookup;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.platform.engine.TestDescriptor;
@@ -24,7 +22,8 @@ record Selection(List<String> in, List<String> out) {
     static Selection of(String text) {
         var names = Arrays.stream(text.replaceAll("(tag:|[-!])\\s+", "$1").split("[,;\\s]+")).map(Selection::name)
                 .filter(Predicate.not(String::isEmpty)).toList();
-        if (names.size() == 1 && isOneOf(Form.NO, "none", names.getFirst())) {
+        if (names.size() == 1
+                && (OptionLookup.isFalse(names.getFirst()) || names.getFirst().equalsIgnoreCase("none"))) {
             return NOTHING;
         }
         var in = names.stream().filter(Predicate.not(Selection::isOut)).toList();
@@ -45,11 +44,7 @@ record Selection(List<String> in, List<String> out) {
     }
 
     private static boolean isAll(String name) {
-        return name.matches("\\*+") || isOneOf(Form.YES, "all", name);
-    }
-
-    private static boolean isOneOf(Set<String> words, String another, String name) {
-        return words.contains(name.toLowerCase(Locale.ROOT)) || name.equalsIgnoreCase(another);
+        return name.matches("\\*+") || OptionLookup.isTrue(name) || name.equalsIgnoreCase("all");
     }
 
     /** Returns whether a test is to run in worlds, given its top-level class and the suites around that. */

@@ -7,7 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectNeste
 
 import dev.detsim.junit.Golden;
 import dev.detsim.junit.Simulation;
-import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.tests.junit.Misuses;
 import dev.detsim.tests.junit.scan.ScannedSample;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.detsim.runner.jvm;
 
 import dev.detsim.core.run.EarlyClasses;
 import dev.detsim.runner.common.plugin.JvmTuning;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.jvm.launch.JvmArguments;
-import dev.detsim.runner.option.Knob;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.runner.common.plugin.Knob;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package dev.detsim.runner.option;
 
 import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.runner.common.plugin.Knob;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;

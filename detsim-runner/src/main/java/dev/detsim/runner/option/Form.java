@@ -1,5 +1,6 @@
 package dev.detsim.runner.option;
 
+import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.plan.PlanSettings;
 import dev.detsim.core.plan.Sample;
@@ -8,10 +9,10 @@ import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.symptom.SymptomRules;
 import dev.detsim.core.time.StartDate;
 import dev.detsim.core.trace.Durations;
+import dev.detsim.runner.common.plugin.Knob;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -41,7 +42,7 @@ public enum Form {
     DURATION(Durations.EXPECTED, "30s", text -> Durations.parse(text).filter(Duration::isPositive).isPresent()),
     /** A duration, or 0 for never. */
     PERIOD(Durations.EXPECTED + ", or 0 for off", "30s",
-            text -> text.matches("0(ms|[smh])?") || DURATION.accepts(text)),
+            text -> text.equals("0") || Durations.parse(text).isPresent()),
     /** When something begins. */
     DATE("now or " + StartDate.EXPECTED, "2028-02-29", text -> text.equals("now") || StartDate.parse(text).isPresent()),
     /** Yes or no. */
@@ -70,10 +71,6 @@ public enum Form {
     /** Any text. */
     TEXT("text", "text", _ -> true);
 
-    /** What people write for a flag that is set, whatever the case. */
-    public static final Set<String> YES = Set.of("true", "yes", "on", "1");
-    /** And for one that is not. */
-    public static final Set<String> NO = Set.of("false", "no", "off", "0");
     private static final Pattern SHARES = Pattern.compile("\\d{1,3}(\\.\\d{1,9})?%?");
     private static final Pattern WORD = Pattern.compile("[A-Za-z0-9]+");
 
@@ -85,6 +82,38 @@ public enum Form {
         this.expected = expected;
         this.example = example;
         this.accepted = accepted;
+    }
+
+    /** Returns the form of an option's value. */
+    public static Form of(Knob knob) {
+        return switch (knob) {
+            case ALL, AFTER, BASELINE, JDK, RESULTS, EVENTS, WATCH, PLAN, PLAN_TO, CORPUS, DISKS_TO, STEPS_TO,
+                    OUTPUT_TO, HASHES, REPORT, PROVE, COMMAND, FINGERPRINT ->
+                TEXT;
+            case HUNT, BUDGET, TIME_LIMIT, WATCHDOG -> DURATION;
+            case STRICT, PER_METHOD, ALLOW_UNSIMULATED, SKIP, COUNTERS -> FLAG;
+            case SEED -> SEED;
+            case SAMPLE -> SAMPLE;
+            case SEEDS, SHARDS -> COUNT;
+            case BASE -> BASE;
+            case DATE -> DATE;
+            case PROCESSORS -> PROCESSORS;
+            case DELAYS -> DELAYS;
+            case FAULT_RATE -> FACTOR;
+            case ENUMERATE -> SEARCHES;
+            case MAIN -> MAIN;
+            case RACES -> RACES;
+            case SYMPTOMS -> SYMPTOMS;
+            case PARALLEL -> WORLDS;
+            case FORKS -> PROCESSES;
+            case DAEMON -> DAEMON;
+            case SHARD -> SHARD;
+            case CHECK -> SHARE;
+            case EXPLAIN, PROGRESS -> PERIOD;
+            case FAILURES -> LIMIT;
+            case STOP_AT -> STOP;
+            case OUTPUT -> OUTPUT;
+        };
     }
 
     /** What was expected, for messages and documentation. */
@@ -117,7 +146,7 @@ public enum Form {
             return text;
         }
         var word = text.toLowerCase(Locale.ROOT);
-        var flag = YES.contains(word) ? "true" : NO.contains(word) ? "false" : word;
+        var flag = OptionLookup.isTrue(word) ? "true" : OptionLookup.isFalse(word) ? "false" : word;
         return accepts(word) ? word : accepts(flag) ? flag : text;
     }
 

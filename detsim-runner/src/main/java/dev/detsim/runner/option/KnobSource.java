@@ -1,6 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.agent.option.OptionLookup;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.common.plugin.NameCheck;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,6 @@ public record KnobSource(Function<String, Optional<String>> parameters, Set<Stri
 
     private static Optional<Setting> setting(Knob knob, String name, Map<String, String> source) {
         return Optional.ofNullable(OptionLookup.find(source, name))
-                .map(text -> new Setting(knob, knob.form().meant(text), name));
+                .map(text -> new Setting(knob, Form.of(knob).meant(text), name));
     }
 }

@@ -1,6 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.core.trace.Durations;
+import dev.detsim.runner.common.plugin.Knob;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;

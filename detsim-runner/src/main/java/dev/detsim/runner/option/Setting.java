@@ -1,6 +1,7 @@
 package dev.detsim.runner.option;
 
 import dev.detsim.core.plan.EditedText;
+import dev.detsim.runner.common.plugin.Knob;
 
 /**
  * A knob that was set from outside.
@@ -11,12 +12,12 @@ import dev.detsim.core.plan.EditedText;
  */
 public record Setting(Knob knob, String text, String name) {
     boolean isAcceptable() {
-        return knob.form().accepts(text);
+        return Form.of(knob).accepts(text);
     }
 
     String mistake() {
         return "%s is [%s]: expected %s; use a value such as %s=%s, or remove the option".formatted(
-                name, EditedText.excerpt(text), knob.form().expectedHere(), name, knob.form().example());
+                name, EditedText.excerpt(text), Form.of(knob).expectedHere(), name, Form.of(knob).example());
     }
 
     @Override

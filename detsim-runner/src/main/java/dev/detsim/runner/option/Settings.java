@@ -6,6 +6,7 @@ import dev.detsim.core.plan.Sample;
 import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.symptom.SymptomRules;
+import dev.detsim.runner.common.plugin.Knob;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -7,6 +7,7 @@ import dev.detsim.core.plan.StopAt;
 import dev.detsim.core.plan.TestList;
 import dev.detsim.core.race.RaceRules;
 import dev.detsim.core.symptom.SymptomRules;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.option.Settings.NodeOutput;
 import java.nio.file.Path;
 import java.time.Duration;

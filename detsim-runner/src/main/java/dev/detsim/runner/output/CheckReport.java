@@ -1,9 +1,9 @@
 package dev.detsim.runner.output;
 
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.finding.ReproduceCommand;
 import dev.detsim.runner.jvm.Fingerprint;
 import dev.detsim.runner.jvm.LaunchTool;
-import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.plan.Trial;

@@ -1,8 +1,8 @@
 package dev.detsim.runner.output;
 
 import dev.detsim.runner.common.Subject;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.explain.Explanation;
-import dev.detsim.runner.option.Knob;
 import java.util.Optional;
 
 /** Servers that a failing test called, and that have never been in its world: it may have meant real ones. */

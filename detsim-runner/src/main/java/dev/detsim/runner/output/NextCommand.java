@@ -2,9 +2,9 @@ package dev.detsim.runner.output;
 
 import dev.detsim.runner.common.exchange.SummaryRow;
 import dev.detsim.runner.common.exchange.SummaryRow.Section;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.finding.ReproduceCommand;
 import dev.detsim.runner.jvm.LaunchTool;
-import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Setting;
 import dev.detsim.runner.option.Settings;

@@ -1,6 +1,6 @@
 package dev.detsim.runner.plan;
 
-import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.common.plugin.Knob;
 import java.util.Optional;
 
 /** Finds the options that need a forked JVM, for a body that can run only in this one. */

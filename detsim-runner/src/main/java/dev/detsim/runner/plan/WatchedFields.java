@@ -2,8 +2,8 @@ package dev.detsim.runner.plan;
 
 import dev.detsim.core.plan.EditedText;
 import dev.detsim.runner.common.ClassFiles;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.common.plugin.Spelling;
-import dev.detsim.runner.option.Knob;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

@@ -1,9 +1,9 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.ErrorHandlingError;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.finding.BaselineEntry;
 import dev.detsim.runner.finding.FailureIdentity;
-import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.plan.PlanFile;
 import java.math.BigDecimal;
 import java.nio.file.Files;

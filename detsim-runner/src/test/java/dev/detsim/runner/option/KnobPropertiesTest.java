@@ -3,6 +3,7 @@ package dev.detsim.runner.option;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.plan.Sample;
+import dev.detsim.runner.common.plugin.Knob;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -26,13 +27,13 @@ class KnobPropertiesTest {
                     .orElse(Map.of())), knob));
         } else {
             assertThat(knobs.mistakes()).singleElement().asString().startsWith(knob.key() + " is [")
-                    .contains("]: expected " + knob.form().expected()).hasSizeLessThan(1_500);
+                    .contains("]: expected " + Form.of(knob).expected()).hasSizeLessThan(1_500);
         }
     }
 
     /** What the engine makes of it. Nothing here may throw. */
     private static String used(Knobs knobs, Knob knob) {
-        return switch (knob.form()) {
+        return switch (Form.of(knob)) {
             case SAMPLE -> knobs.text(knob).flatMap(Sample::parse).toString();
             case SEARCHES -> knobs.text(knob).flatMap(Searches::parse).toString();
             case SEED -> knobs.number(knob).toString();
@@ -50,7 +51,7 @@ class KnobPropertiesTest {
     @Property(tries = 100, seed = "2", edgeCases = EdgeCasesMode.NONE)
     void nameCountsOrIsTold(@ForAll Knob knob, @ForAll("slips") UnaryOperator<String> slip) {
         var name = slip.apply(knob.key());
-        var knobs = read(Map.of(name, knob.form().example()));
+        var knobs = read(Map.of(name, Form.of(knob).example()));
         assertThat(knobs.text(knob).isPresent() && knobs.nameErrors().isEmpty() || knobs.nameErrors().size() == 1)
                 .as(name).isTrue();
     }

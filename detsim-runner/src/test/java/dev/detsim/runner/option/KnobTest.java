@@ -3,6 +3,7 @@ package dev.detsim.runner.option;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.trace.Durations;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.common.plugin.NameCheck;
 import dev.detsim.runner.common.plugin.StoredOptions;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -105,11 +105,6 @@ class KnobTest {
                         "[DETSIM_SHARE] has no effect here, because it is read at JVM startup: set it as a system"
                                 + " property, as in -Ddetsim.share=com.example.");
         assertThat(read(Map.of(), Map.of("DETSIM_AGENT_POINTS", "off")).mistakes()).isEmpty();
-    }
-
-    @Test
-    void theCheckOfNamesKnowsEachOption() {
-        assertThat(NameCheck.KEYS).containsExactlyElementsOf(Stream.of(Knob.values()).map(Knob::key).toList());
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.detsim.runner.option;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.Delays;
+import dev.detsim.runner.common.plugin.Knob;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -59,7 +60,7 @@ class SettingsTest {
     void optionsHaveAnErrorOrCanBeParsed(@ForAll("assignments") Map<Knob, String> values) {
         var given = options(values.entrySet().stream()
                 .map(option -> option.getKey().key().substring("detsim.".length()) + "="
-                        + (option.getValue().isEmpty() ? option.getKey().form().example() : option.getValue()))
+                        + (option.getValue().isEmpty() ? Form.of(option.getKey()).example() : option.getValue()))
                 .toArray(String[]::new));
         var errors = given.errors(_ -> true);
         if (errors.isEmpty()) {

@@ -1,5 +1,6 @@
 package dev.detsim.gradle;
 
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.common.plugin.NameCheck;
 import dev.detsim.runner.common.plugin.OptionValues;
 import dev.detsim.runner.common.plugin.UserProperties;
@@ -30,7 +31,7 @@ abstract class CommandLine {
                 OptionValues.texts(task.getEnvironment())));
         if (ClassPaths.hasDetsim(task.getClasspath())) {
             getStartParameter().getProjectProperties().forEach((name, value) -> {
-                if (NameCheck.isOption(name) && !value.isBlank() && passed.get(name).isEmpty()
+                if (Knob.isMeantBy(name) && !value.isBlank() && passed.get(name).isEmpty()
                         && task.getAllJvmArgs().stream().noneMatch(argument -> argument.startsWith("-D" + name))) {
                     errors.add("[-P%1$s] does not reach the tests of [%2$s]: expected a system property; write -D%1$s"
                             .formatted(name, task.getPath()));

@@ -18,16 +18,6 @@ import java.util.stream.Stream;
  * why no JVM for simulations starts.
  */
 public final class NameCheck {
-    /** The keys of the enum {@code Knob}, in its order. That class needs JDK 25. */
-    public static final List<String> KEYS = Stream
-            .of("""
-                    all hunt strict perMethod after baseline allowUnsimulated skip seed sample seeds budget base timeLimit date \
-                    processors delays faultRate enumerate main races symptoms watchdog parallel forks jdk daemon shards shard results \
-                    check explain failures progress counters events watch stopAt plan planTo corpus disksTo stepsTo output \
-                    outputTo hashes report prove command fingerprint"""
-                    .split(" "))
-            .map("detsim."::concat).toList();
-
     /** The system properties that the agent and the server modules read. */
     private static final Set<String> PROPERTIES =
             Set.of("detsim.share", "detsim.memory", "detsim.natives", "detsim.postgres", "detsim.servers");
@@ -66,18 +56,13 @@ public final class NameCheck {
         return errors;
     }
 
-    /** Returns whether a name is any accepted spelling of an option. */
-    public static boolean isOption(String name) {
-        return KEYS.stream().anyMatch(key -> OptionLookup.areSame(name, key));
-    }
-
     private static boolean isOfBuild(String name) {
         return OF_THE_BUILD.matcher(name).matches();
     }
 
     private static Optional<String> error(String typed, String value, UnaryOperator<String> spelling) {
         var name = withoutEncodingMarks(typed);
-        if (!PREFIX.matcher(name).matches() || isOption(name)) {
+        if (!PREFIX.matcher(name).matches() || Knob.isMeantBy(name)) {
             return Optional.empty();
         }
         return same(PROPERTIES, name)
@@ -105,13 +90,14 @@ public final class NameCheck {
     private static Optional<String> suggestion(String name, UnaryOperator<String> spelling) {
         var current = new TreeMap<String, String>();
         Stream.concat(PROPERTIES.stream(), VARIABLES.stream()).forEach(other -> current.put(other, other));
-        KEYS.forEach(key -> current.put(spelling.apply(key), spelling.apply(key)));
+        Stream.of(Knob.values()).map(Knob::key).map(spelling).forEach(key -> current.put(key, key));
         StoredOptions.RENAMED.forEach((former, key) -> current.put(spelling.apply(former), spelling.apply(key)));
         return Spelling.nearest(name, "detsim.", current.keySet()).map(current::get);
     }
 
     private static String allOptions(UnaryOperator<String> spelling) {
-        return KEYS.stream().map(spelling).collect(Collectors.joining(", ", "remove it, or use one of ", ""));
+        return Stream.of(Knob.values()).map(Knob::key).map(spelling)
+                .collect(Collectors.joining(", ", "remove it, or use one of ", ""));
     }
 
     private static String excerpt(String text) {

@@ -28,7 +28,7 @@ public record OptionValues(List<Map<String, String>> sources) {
 
     /** Returns whether a Boolean option is true. */
     public boolean isOn(String key) {
-        return get(key).filter(value -> value.matches("(?i)true|yes|on|1")).isPresent();
+        return get(key).filter(OptionLookup::isTrue).isPresent();
     }
 
     /** Returns whether all tests must run in one JVM, to share a time budget or the search of error handling. */

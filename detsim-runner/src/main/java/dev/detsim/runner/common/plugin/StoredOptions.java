@@ -21,7 +21,7 @@ public final class StoredOptions {
             String key = RENAMED.entrySet().stream().filter(former -> OptionLookup.areSame(name, former.getKey()))
                     .map(Map.Entry::getValue).findFirst().orElse(name);
             if (key.equals(name) || stored.keySet().stream().noneMatch(other -> OptionLookup.areSame(other, key))) {
-                current.put(key, NameCheck.isOption(key) ? value(key, value) : value);
+                current.put(key, Knob.isMeantBy(key) ? value(key, value) : value);
             }
         });
         return current;

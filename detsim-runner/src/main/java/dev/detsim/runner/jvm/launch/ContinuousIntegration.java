@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm.launch;
 
+import dev.detsim.agent.option.OptionLookup;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ public final class ContinuousIntegration {
     /** Returns whether this is the environment of a CI job. Most servers set {@code CI}, which decides if it is present. */
     public static boolean isOn(Map<String, String> environment) {
         String value = environment.getOrDefault("CI", "").strip();
-        return !value.isEmpty() ? !value.matches("(?i)false|no|off|0")
+        return !value.isEmpty() ? !OptionLookup.isFalse(value)
                 : Stream.concat(OF_SERVERS.stream(), OF_SCHEDULERS.stream()).anyMatch(environment::containsKey);
     }
 }

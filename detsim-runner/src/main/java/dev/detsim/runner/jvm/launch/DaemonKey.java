@@ -1,6 +1,6 @@
 package dev.detsim.runner.jvm.launch;
 
-import dev.detsim.runner.common.plugin.NameCheck;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.common.plugin.OptionValues;
 import java.io.Serializable;
 import java.nio.charset.StandardCharsets;
@@ -70,13 +70,13 @@ public record DaemonKey(List<String> lines) implements Serializable {
                 return true;
             }
         }
-        return PROPERTIES.contains(name) || NameCheck.isOption(name);
+        return PROPERTIES.contains(name) || Knob.isMeantBy(name);
     }
 
     /** Returns whether an environment variable may differ between the builds of one daemon. */
     public static boolean isVariableOfBuild(String name) {
         return VARIABLES.contains(name) || name.startsWith("JAVA_MAIN_CLASS_")
-                || NameCheck.isOption(name);
+                || Knob.isMeantBy(name);
     }
 
     /** Returns a checksum for file names. A daemon compares the whole key, which is never stored, because it may hold secrets. */

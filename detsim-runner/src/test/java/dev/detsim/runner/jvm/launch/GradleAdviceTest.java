@@ -2,7 +2,7 @@ package dev.detsim.runner.jvm.launch;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.common.plugin.Knob;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

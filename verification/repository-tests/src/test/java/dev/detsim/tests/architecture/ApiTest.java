@@ -3,7 +3,7 @@ package dev.detsim.tests.architecture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import dev.detsim.runner.option.Knob;
+import dev.detsim.runner.common.plugin.Knob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -7,9 +7,9 @@ import dev.detsim.DiskProfile;
 import dev.detsim.FaultKind;
 import dev.detsim.Partition;
 import dev.detsim.core.plan.PlanText;
+import dev.detsim.runner.common.plugin.Knob;
 import dev.detsim.runner.common.plugin.StoredOptions;
 import dev.detsim.runner.option.Form;
-import dev.detsim.runner.option.Knob;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import java.util.Arrays;
@@ -105,7 +105,7 @@ class DocumentsTest {
 
     private static String row(Knob knob) {
         return "| `%s` | %s | %s | %s |".formatted(knob.key(), knob.meaning(),
-                knob.form().expected().replace(Form.DURATION.expected(), "a duration"), knob.initially());
+                Form.of(knob).expected().replace(Form.DURATION.expected(), "a duration"), knob.initially());
     }
 
     @ParameterizedTest
