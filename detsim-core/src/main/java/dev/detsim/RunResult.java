@@ -60,19 +60,34 @@ public record RunResult(long seed, Optional<Throwable> failure, long steps, long
         return recording.events();
     }
 
+    /** Returns a copy with another failure, and other verdicts on its tests. */
+    public RunResult withVerdicts(Optional<Throwable> failure, Map<String, Verdict> tests) {
+        return new RunResult(seed, failure, steps, nanos, hash, recording, counters, leftovers, races, tests,
+                missingServers, status);
+    }
+
+    /** Returns a copy with another recording. */
+    public RunResult withRecording(Recording recording) {
+        return new RunResult(seed, failure, steps, nanos, hash, recording, counters, leftovers, races, tests,
+                missingServers, status);
+    }
+
+    /** Returns a copy with other data races. */
+    public RunResult withRaces(List<Race> races) {
+        return new RunResult(seed, failure, steps, nanos, hash, recording, counters, leftovers, races, tests,
+                missingServers, status);
+    }
+
     /** The same run, as failed by this. */
     public RunResult failedBy(Throwable cause) {
-        return new RunResult(seed, Optional.of(cause), steps, nanos, hash, recording, counters, leftovers, races,
-                tests, missingServers, status);
+        return withVerdicts(Optional.of(cause), tests);
     }
 
     /** The same run as one of its tests saw it. */
     public RunResult of(String test) {
-        var verdict = Optional.ofNullable(tests.get(test));
-        var seen = new RunResult(seed, verdict.map(Verdict::failure).orElse(failure), steps, nanos, hash, recording,
-                counters, leftovers, races, verdict.map(own -> Map.of(test, own)).orElse(Map.of()), missingServers,
-                status);
-        return verdict.flatMap(Verdict::moment).map(seen::until).orElse(seen);
+        Verdict own = tests.get(test);
+        RunResult seen = own == null ? withVerdicts(failure, Map.of()) : withVerdicts(own.failure, Map.of(test, own));
+        return own == null ? seen : own.moment.map(seen::until).orElse(seen);
     }
 
     /** The same run, told up to where a test failed. */

@@ -51,7 +51,6 @@ class DatesTest {
     }
 
     private static RunResult seen(RunResult run) {
-        return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
-                run.recording().dated(true), run.counters(), run.leftovers(), run.tests());
+        return run.withRecording(run.recording().dated(true));
     }
 }

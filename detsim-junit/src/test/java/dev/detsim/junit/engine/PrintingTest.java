@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 
-import dev.detsim.RunResult;
 import dev.detsim.core.trace.Printed;
 import dev.detsim.tests.junit.Samples;
 import dev.detsim.tests.junit.Speaks;
@@ -66,8 +65,7 @@ class PrintingTest {
         bench.runner = (options, body) -> {
             var run = bench.worlds.run(options, body);
             var line = new Printed(false, ("output of " + run.seed() + "\n").getBytes(StandardCharsets.UTF_8));
-            return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
-                    run.recording().printed(List.of(line)), run.counters(), run.leftovers(), run.tests());
+            return run.withRecording(run.recording().printed(List.of(line)));
         };
         bench.run(selectMethod(Samples.Outcomes.class, "failsFromSevenOn", "dev.detsim.Sim"));
         assertThat(bench.out()).isEqualTo("output of 7\n");

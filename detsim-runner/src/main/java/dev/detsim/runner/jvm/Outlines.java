@@ -29,9 +29,7 @@ public final class Outlines {
 
     /** Returns a copy of a result whose outline keeps at most {@code most} events. */
     public static RunResult thinned(RunResult run, int most) {
-        return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
-                run.recording().thinned(most), run.counters(), run.leftovers(), run.races(), run.tests(),
-                run.missingServers(), run.status());
+        return run.withRecording(run.recording().thinned(most));
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.detsim.core.plan.StatedFailure;
 import dev.detsim.core.run.TrimmedFrames;
 import dev.detsim.core.trace.ExceptionGraph;
 import dev.detsim.core.trace.HandlingBug;
+import dev.detsim.runner.jvm.launch.RelayedThrowable;
 import dev.detsim.runner.sweep.FailureKind;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -80,14 +81,8 @@ record Thrown(List<Entry> entries) implements Codec.Form {
     record Texts(String type, String text, @Nullable String message, List<String> compared,
             FailureKind kind) implements Codec.Part {
         static Texts of(Throwable thrown) {
-            var compared =
-                    thrown instanceof AssertionFailedError error && error.isExpectedDefined() && error.isActualDefined()
-                            ? Stream.of(error.getExpected(), error.getActual())
-                                    .map(value -> String.valueOf(value.getStringRepresentation())).toList()
-                            : List.<String>of();
             return new Texts(StatedFailure.typeOf(thrown), thrown.toString(), RemoteThrowable.messageOf(thrown),
-                    compared,
-                    FailureKind.of(thrown));
+                    RelayedThrowable.compared(thrown), FailureKind.of(thrown));
         }
 
         Throwable bare() {

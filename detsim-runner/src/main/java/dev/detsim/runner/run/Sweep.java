@@ -148,8 +148,7 @@ public final class Sweep {
     public static RunResult withoutEvents(RunResult run) {
         var kept = Recording.NONE.dated(run.recording().dated()).withInput(run.recording().input())
                 .showing(run.recording().symptoms());
-        return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), kept, run.counters(),
-                run.leftovers(), run.races(), run.tests(), run.missingServers(), run.status());
+        return run.withRecording(kept);
     }
 
     private boolean measuresHeap() {

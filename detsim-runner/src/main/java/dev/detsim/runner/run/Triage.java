@@ -155,9 +155,7 @@ public record Triage(Subject selection, Baseline baseline, FailureIdentity ident
             if (raw.tainted() && failures.isEmpty() && refused.isEmpty()) {
                 failures.put(TestRecord.WHOLE, new AssertionError("the test left a thread that could not be stopped"));
             }
-            var run = new RunResult(raw.seed(), failure, raw.steps(), raw.nanos(), raw.hash(), recording,
-                    raw.counters(),
-                    raw.leftovers(), raw.races(), tests, raw.missingServers(), raw.status());
+            var run = raw.withVerdicts(failure, tests).withRecording(recording);
             return new RunOutcome(kind(), run, failures, known, missing, refused, ignored,
                     hasForgiven || !known.isEmpty(),
                     cutOff);

@@ -212,10 +212,7 @@ public final class DataRaceSearch implements Search {
         // A cache whose second computation fails the test is not harmless.
         var races = failed.races().isEmpty() ? recomputed : failed.races();
         races.forEach(runs.record().findings()::add);
-        var run = outcome.run();
-        runs.addSeed(racing, new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
-                run.recording(), run.counters(), run.leftovers(), races, run.tests(), run.missingServers(),
-                run.status()));
+        runs.addSeed(racing, outcome.run().withRaces(races));
         return Optional.empty();
     }
 }

@@ -146,9 +146,7 @@ final class PendingSweep implements TimeBudget.Claim {
         var recording = run.recording().thinned(KEPT_EVENTS).with(run.recording().evidence().onlySurvey())
                 .covering(new SiteCoverage(List.of(), List.of(), run.recording().sites().strategy()));
         var tests = first.runs().stream().limit(1).map(RunResult::tests).filter(run.tests()::equals).findAny();
-        return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), recording,
-                run.counters(), run.leftovers(), run.races(), tests.orElse(run.tests()), run.missingServers(),
-                run.status());
+        return run.withRecording(recording).withVerdicts(run.failure(), tests.orElse(run.tests()));
     }
 
     /** Returns the I/O calls that its survey has listed. */

@@ -50,7 +50,8 @@ public record RelayedThrowable(Kind kind, @Nullable String message, String text,
                 cause == null || depth == 0 ? null : of(cause, depth - 1));
     }
 
-    private static List<String> compared(Throwable thrown) {
+    /** Returns the expected and the actual value of an assertion, or nothing. */
+    public static List<String> compared(Throwable thrown) {
         return thrown instanceof AssertionFailedError error && error.isExpectedDefined() && error.isActualDefined()
                 ? Stream.of(error.getExpected(), error.getActual())
                         .map(value -> String.valueOf(value.getStringRepresentation())).toList()
