@@ -54,11 +54,11 @@ class KeptPlansTest {
                 .toList();
     }
 
-    /** Returns one plan of each format from 6 on, and one of the search of error handling. */
+    /** Returns one plan of each format from 6 on, one of the search of error handling, and one of the latest build. */
     static List<Kept> laterFormats() throws IOException {
         return all().stream().filter(kept -> kept.file().toString().matches(
                 ".*(e9830b0f.*withdrawsOnce|1c70b549.*keepsItsSnapshot|4ccfcffb.*writesWithinItsLease"
-                        + "|db64ceaf.*keepsASession|71494fe7.*saves).*"))
+                        + "|db64ceaf.*keepsASession|71494fe7.*saves|4a3d661d.*withdrawsOnce).*"))
                 .toList();
     }
 
@@ -69,7 +69,7 @@ class KeptPlansTest {
                     .containsExactlyInAnyOrderElementsOf(all().stream().map(Kept::file).toList());
         }
         assertThat(few()).hasSize(6);
-        assertThat(laterFormats()).hasSize(5);
+        assertThat(laterFormats()).hasSize(6);
     }
 
     @ParameterizedTest

@@ -70,7 +70,9 @@ class KeptResultsTest {
 
     static List<Report> reports() {
         return List.of(SWEEP, FAULT_SEARCH, LEAK,
-                new Report("71494fe7/sweep.json", SWEEP.type, SWEEP.method, SWEEP.failure));
+                new Report("71494fe7/sweep.json", SWEEP.type, SWEEP.method, SWEEP.failure),
+                new Report("4a3d661d/sweep.json", SWEEP.type, SWEEP.method, SWEEP.failure),
+                new Report("4a3d661d/fault-search.json", FAULT_SEARCH.type, FAULT_SEARCH.method, FAULT_SEARCH.failure));
     }
 
     @AfterEach
@@ -183,6 +185,23 @@ class KeptResultsTest {
         assertFails(SWEEP.rerun(Version.REGRESSED, BASELINE), "the page is blank");
     }
 
+    /** The entry and its identifier depend on the full name of the error's class. */
+    @Test
+    void anEntryExcusesADataRace() {
+        var options = new HashMap<>(Map.of("detsim.races", "fail"));
+        assertFails(run(RunnerErrors.DataRace.class, "countsVisits()", options), "1 data race");
+        options.put("detsim.baseline", file("4a3d661d/runner-errors.txt"));
+        assertPasses(run(RunnerErrors.DataRace.class, "countsVisits()", options));
+    }
+
+    @Test
+    void anEntryExcusesALeakedThread() {
+        var options = new HashMap<>(Map.of("detsim.all", "true", "detsim.strict", "true", "detsim.seeds", "2"));
+        assertFails(run(RunnerErrors.LeakedThread.class, "startsAPoller()", options), "left threads running");
+        options.put("detsim.baseline", file("4a3d661d/runner-errors.txt"));
+        assertPasses(run(RunnerErrors.LeakedThread.class, "startsAPoller()", options));
+    }
+
     @Test
     void aPlanOfFormat8RunsTheEarlierTestFirst() {
         assertPasses(run(SharedState.class, "startsEmpty()", Map.of("detsim.all", "true", "detsim.seed", "0")));
@@ -199,8 +218,9 @@ class KeptResultsTest {
     private static TestExecutionSummary run(Class<?> type, String method, Map<String, String> options) {
         var listener = new SummaryGeneratingListener();
         LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                .selectors(selectMethod(type.getName() + "#" + method)).configurationParameters(options)
-                .configurationParameters(Map.of("detsim.explain", "0", "detsim.races", "off")).build(), listener);
+                .selectors(selectMethod(type.getName() + "#" + method))
+                .configurationParameters(Map.of("detsim.explain", "0", "detsim.races", "off"))
+                .configurationParameters(options).build(), listener);
         return listener.getSummary();
     }
 
