@@ -1,6 +1,5 @@
 package java.lang;
 
-import java.nio.file.OpenOption;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -83,9 +82,8 @@ final class DetsimHashMaps {
         }
     }
 
-    /** The JDK collects the options of each file that it opens in a set. Finding out who has filled a set takes a stack walk. */
     private static boolean isSalted(Object key) {
-        return key instanceof Class || (key instanceof Enum && !(key instanceof OpenOption));
+        return key instanceof Class || key instanceof Enum;
     }
 
     private static void salt(Object map, Object[] table, Object[] nodes, long bits) {

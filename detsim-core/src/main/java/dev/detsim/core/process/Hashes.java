@@ -2,13 +2,14 @@ package dev.detsim.core.process;
 
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.random.Seed;
-import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.Map;
 
 /** Identity hashes of a process: f(process, class, n-th of its class). */
 final class Hashes {
     private final Seed process;
-    private final Map<Class<?>, Stream> streams = new HashMap<>();
+    /** Never iterated. A {@code HashMap} of classes would cost a stack walk, which decides whether its order follows the seed. */
+    private final Map<Class<?>, Stream> streams = new IdentityHashMap<>();
 
     /** The hashes of the process with this key. */
     Hashes(Seed process) {

@@ -8,6 +8,7 @@ import dev.detsim.tests.statics.made.MakingLoader;
 import dev.detsim.tests.statics.made.User;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Proxy;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,6 +54,7 @@ class OrderTest {
         all.put("Set.copyOf", () -> Set.copyOf(IntStream.range(0, 50).mapToObj(i -> "n" + i).toList()).toString());
         all.put("HashSet of enums", () -> new HashSet<>(List.of(TimeUnit.values())).toString());
         all.put("HashSet of enums of the test", () -> new HashSet<>(List.of(Colour.values())).toString());
+        all.put("HashSet of file options", () -> new HashSet<>(List.of(StandardOpenOption.values())).toString());
         all.put("HashSet of classes", OrderTest::classes);
         all.put("groupingBy an enum",
                 () -> Stream.of(Colour.values()).collect(Collectors.groupingBy(colour -> colour)).toString());
