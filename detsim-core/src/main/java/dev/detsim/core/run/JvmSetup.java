@@ -62,9 +62,7 @@ final class JvmSetup {
         if (!DetsimVm.setFlag("OmitStackTraceInFastThrow", false)) {
             throw new IllegalStateException("this VM has no flag OmitStackTraceInFastThrow: detsim needs HotSpot");
         }
-        inlineLess();
-        // The hook at a method's entry takes three bytes. A recursive method that C1 no longer inlines needs much more stack.
-        replaceDefault("C1MaxInlineSize", 35, 38);
+        InliningLimits.begin();
         DetsimStack.install(StackProbe::define);
         DetsimAccessPoints.warmUp();
         // Linking a method handle hashes a locked class, which detsim cannot do with stack locks. Such a JVM is refused anyway.
@@ -95,29 +93,12 @@ final class JvmSetup {
         }
     }
 
-    /**
-     * All callers of a socket or a file lead into the same large part of the simulation, of which the JIT compiler would make a copy
-     * for each. A sweep is over before such copies have paid, so it makes only small ones; what makes the object of a lambda, with 504
-     * bytes, is still one of them. Flags that somebody has set stay as they are. Limits of 1,500 and 160 make a fully compiled seed a tenth
-     * to a third faster, but a sweep of a minute a quarter slower.
-     */
-    private static void inlineLess() {
-        replaceDefault("InlineSmallCode", 2_500, 600);
-        replaceDefault("FreqInlineSize", 325, 70);
-    }
-
     /** Collects all objects that only soft references keep alive. The JDK's caches of method handles and reflection are such references. */
     static void clearSoftReferences() {
         int usual = DetsimVm.number(SOFT_REFERENCE_AGE);
         DetsimVm.setNumber(SOFT_REFERENCE_AGE, 0);
         System.gc();
         DetsimVm.setNumber(SOFT_REFERENCE_AGE, usual);
-    }
-
-    private static void replaceDefault(String flag, int usual, int value) {
-        if (DetsimVm.number(flag) == usual) {
-            DetsimVm.setNumber(flag, value);
-        }
     }
 
     /** Prepares the JVM, once. Refuses to go on in one that cannot be trusted. */

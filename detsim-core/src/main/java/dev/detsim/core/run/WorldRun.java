@@ -71,6 +71,7 @@ final class WorldRun {
         }
         Secrets.learnAll(System.getProperties());
         JvmSetup.prepare();
+        InliningLimits.review();
         WarmUpWorld.check();
         return new WorldRun(options, HostedBody.hostOf(body), node -> HostedBody.prepare(body, node))
                 .run(DetsimAgentHooks.hasOpenTelemetry ? WorldRun::refuseOpenTelemetry : body);
