@@ -6,7 +6,7 @@ package java.lang;
  */
 public final class DetsimRetries {
     /** The bit that is set in the ID of an idempotent loop. */
-    private static final int IDEMPOTENT = 2;
+    public static final int IDEMPOTENT = 2;
 
     private int loop;
     private long iterations;

@@ -123,11 +123,6 @@ final class NetworkTrace implements Tap {
     }
 
     @Override
-    public void written(int peer, byte[] data, int offset, int length) {
-        context.written(data, offset, length, () -> name(peer));
-    }
-
-    @Override
     public void sent(int peer, byte[] data, int offset, int length) {
         context.sent(peer, data, offset, length);
     }

@@ -111,14 +111,9 @@ public interface DriverContext {
      */
     void point(Point at);
 
-    /** The running thread writes bytes to a connection with the node {@code peer}. Only recorded runs need to call this. */
-    default void written(byte[] bytes, int offset, int length, Supplier<String> peer) {
-        // only reports want to know
-    }
-
     /** Notes a datagram, or a write to a connection, for the host with the number {@code peer}. That is negative if there is no such host. */
     default void sent(int peer, byte[] bytes, int offset, int length) {
-        // only the throttle wants to know
+        // only the throttle and reports want to know
     }
 
     /** Notes that the running thread is about to wait with a timeout of so many nanoseconds, whose timer is due at {@code deadline}. */

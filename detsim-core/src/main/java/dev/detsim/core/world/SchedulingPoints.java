@@ -60,7 +60,7 @@ final class SchedulingPoints {
     /** Shows the throttle the bytes that the running thread sends to the host with the number {@code peer}, if it watches messages. */
     void sent(Nodes nodes, int peer, byte[] bytes, int offset, int length) {
         SimThread thread = stepper.turns.throttle().watchesMessages() ? threads.running() : null;
-        if (thread != null && thread.isObserved() && !thread.dead && peer >= 0 && length > 0) {
+        if (thread != null && thread.isObserved() && !thread.dead) {
             stepper.turns.throttle().sent(thread.state, nodes.hosts().get(peer).name(),
                     Arrays.copyOfRange(bytes, offset, offset + length));
         }

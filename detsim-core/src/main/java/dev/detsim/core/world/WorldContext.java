@@ -323,12 +323,13 @@ final class WorldContext implements DriverContext {
     }
 
     @Override
-    public void written(byte[] bytes, int offset, int length, Supplier<String> peer) {
-        sentValues.written(bytes, offset, length, peer);
-    }
-
-    @Override
     public void sent(int peer, byte[] bytes, int offset, int length) {
+        if (peer < 0 || length == 0) {
+            return;
+        }
+        if (events.isRecording()) {
+            sentValues.written(bytes, offset, length, nodes.hosts().get(peer).name());
+        }
         points.sent(nodes, peer, bytes, offset, length);
     }
 

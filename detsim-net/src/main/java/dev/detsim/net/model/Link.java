@@ -236,12 +236,7 @@ public final class Link {
         tap.message(from, to, isSent, summary);
     }
 
-    /** Reports bytes that a thread of the host where the link begins writes. */
-    public void noteWritten(byte[] bytes, int offset, int length) {
-        tap.written(to, bytes, offset, length);
-    }
-
-    /** Reports a datagram, or a write to a connection, in every run. */
+    /** Reports a datagram, or a write to a connection. */
     public void noteSent(byte[] bytes, int offset, int length) {
         tap.sent(to, bytes, offset, length);
     }

@@ -63,14 +63,9 @@ public interface Tap {
     /** {@code station} sends a protocol message to {@code peer}, or receives one from it. */
     void message(int station, int peer, boolean isSent, String summary);
 
-    /** The running thread writes bytes for {@code peer}. This is called only if {@link #wantsMessages}. */
-    default void written(int peer, byte[] bytes, int offset, int length) {
-        // only reports want to know
-    }
-
-    /** Reports a datagram, or a write to a connection, in every run. */
+    /** Reports a datagram, or a write to a connection. */
     default void sent(int peer, byte[] bytes, int offset, int length) {
-        // only the throttle wants to know
+        // only the throttle and reports want to know
     }
 
     /** Returns the observer of a new connection's side effects; null unless the run compares them. */

@@ -9,7 +9,6 @@ import dev.detsim.core.vm.Threads;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Records where the project's own code sends a value that the failure names. It needs no knowledge of the protocol. */
@@ -32,8 +31,8 @@ public final class SentValues {
                         .map(charset -> new String(value.getBytes(charset), StandardCharsets.ISO_8859_1)).toList();
     }
 
-    /** Adds an event if the bytes that the running thread writes contain the value. */
-    public void written(byte[] bytes, int offset, int length, Supplier<String> peer) {
+    /** Adds an event if the bytes that the running thread writes to the node {@code peer} contain the value. */
+    public void written(byte[] bytes, int offset, int length, String peer) {
         SimThread thread = encodings.isEmpty() ? null : threads.running();
         if (thread == null) {
             return;
@@ -42,7 +41,7 @@ public final class SentValues {
         if (encodings.stream().anyMatch(encoded -> contains(text, encoded))) {
             stacks.ownFrame(thread).or(() -> Optional.ofNullable(thread.requestedAt))
                     .ifPresent(frame -> events.add(Kind.NETWORK, thread.process.host().name(), thread,
-                            () -> new Payload.ValueSent(value, peer.get(), frame)));
+                            () -> new Payload.ValueSent(value, peer, frame)));
         }
     }
 

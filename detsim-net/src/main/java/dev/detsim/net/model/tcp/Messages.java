@@ -35,7 +35,6 @@ final class Messages {
             effects.write(sender, bytes, offset, length);
         }
         if (direction != null) {
-            flow.there.noteWritten(bytes, offset, length);
             direction.write(bytes, offset, length);
             direction.located(position, position + length).forEach(message -> note(message, position + length, true));
         }

@@ -31,8 +31,8 @@ final class Sender {
         flow.acks.collect(now);
         int n = Math.clamp(room(), 0, length);
         flow.bytes.put(from, offset, n);
-        flow.messages.written(written, from, offset, n);
         flow.there.noteSent(from, offset, n);
+        flow.messages.written(written, from, offset, n);
         written += n;
         roomWanted |= n < length;
         push(now);
