@@ -1,5 +1,7 @@
 package java.lang;
 
+import jdk.internal.vm.Continuation;
+import jdk.internal.vm.ContinuationScope;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
 
@@ -19,13 +21,14 @@ public final class DetsimAccessPoints {
     public static volatile String level = "off";
 
     /**
-     * The number of running worlds that have points in plain memory, too. It is a plain static field, which is all that an access to
-     * plain memory costs in the others.
+     * The number of running worlds that have points in plain memory, too. While there is none, reading this field is all that an access to
+     * plain memory costs.
      */
     public static int plainWorlds;
 
     /** As many calls as it takes until they are compiled with counters. */
     private static final int WARM = 20_000;
+    private static final int WARM_BATCH = 200;
 
     /** The site of all points inside JDK methods. Like each site, it is a hash of its name in plans. */
     private static final int WITHIN_JDK = "collection".hashCode() << 1;
@@ -66,17 +69,45 @@ public final class DetsimAccessPoints {
     /** Before an access to plain memory: it is a point in some worlds. */
     @ForceInline
     public static void plain(int site) {
-        if (plainWorlds != 0) {
+        if (plainWorlds != 0 && isMarked()) {
             count(site);
         }
     }
 
     /**
-     * Takes both branches of the hooks of plain memory, before there is any world. The compiler leaves out a branch that was never taken,
+     * Marks a new thread of a world with points in plain memory, so that the hooks make no call in the threads of other worlds. The mark is
+     * in a field that the JDK uses only for carriers.
+     */
+    static void mark(DetsimContinuation thread) {
+        thread.vehicle.setContinuation(thread);
+    }
+
+    /** Returns false if the calling thread has no points in plain memory. */
+    @ForceInline
+    static boolean isMarked() {
+        return Thread.currentThread().getContinuation() != null;
+    }
+
+    /**
+     * Takes all branches of the hooks of plain memory, before there is any world. The compiler leaves out a branch that was never taken,
      * and would compile all code with these hooks again when the first world takes it.
      */
     public static void warmUp() {
-        for (int i = 0; i < WARM; i++) {
+        Runnable calls = new Runnable() {
+            @Override
+            public void run() {
+                callPlainHooks();
+            }
+        };
+        ContinuationScope scope = new ContinuationScope("warm-up");
+        for (int i = 0; i < WARM; i += 2 * WARM_BATCH) {
+            calls.run();
+            new Continuation(scope, calls).run(); // A carrier counts as marked.
+        }
+    }
+
+    private static void callPlainHooks() {
+        for (int i = 0; i < WARM_BATCH; i++) {
             plainWorlds = i % 8 / 7;
             plain(0);
             plainCall(null, 0);
@@ -110,7 +141,7 @@ public final class DetsimAccessPoints {
      */
     @ForceInline
     public static void plainCall(Object target, int site) {
-        if (plainWorlds != 0) {
+        if (plainWorlds != 0 && isMarked()) {
             enter(target, site);
         }
     }
@@ -144,7 +175,7 @@ public final class DetsimAccessPoints {
 
     /** Called before a call that already has its point, so that others may also run within the call. */
     public static void receiver(Object target, int site) {
-        if (plainWorlds != 0 && inPlainWorld(site) instanceof DetsimContinuation thread) {
+        if (plainWorlds != 0 && isMarked() && inPlainWorld(site) instanceof DetsimContinuation thread) {
             thread.called = target;
         }
     }

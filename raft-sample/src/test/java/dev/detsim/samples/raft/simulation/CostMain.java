@@ -22,10 +22,14 @@ final class CostMain {
         measure("pool", _ -> SmallPrograms.pool());
         measure("journal", SmallPrograms::journal);
         measure("computation", _ -> SmallPrograms.computation());
+        measure("arithmetic", _ -> SmallPrograms.arithmetic());
         measure("timers-with-invariant", sim -> {
             sim.always("the invariant holds", () -> true);
             SmallPrograms.timers();
         });
+        // As if another world with scheduling points in plain memory ran at the same time.
+        Class.forName("java.lang.DetsimAccessPoints").getField("plainWorlds").setInt(null, 1);
+        measure("arithmetic-beside-plain-points", _ -> SmallPrograms.arithmetic());
     }
 
     /** Only the second round counts, because the first one loads classes. */

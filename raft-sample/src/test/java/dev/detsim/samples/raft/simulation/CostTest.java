@@ -56,6 +56,8 @@ class CostTest {
             pool,        30609,    389,   385
             journal,      3250,   3260,  3813
             computation,    88, 699440,  9900
+            arithmetic,      8, 802209, 95499
+            arithmetic-beside-plain-points, 8, 1402235, 95470
             """)
     void staysWithinThreePercent(String program, long steps, long calls, long bytes) {
         var expected = new Cost(steps, calls, bytes);

@@ -87,6 +87,14 @@ final class SmallPrograms {
         }).start().awaitExit(Duration.ofMinutes(5));
     }
 
+    /** Makes only accesses to plain memory. */
+    static void arithmetic() {
+        int[] sums = new int[100];
+        for (int i = 1; i < 100 * TIMES; i++) {
+            sums[i % 100] += sums[(i - 1) % 100] + i;
+        }
+    }
+
     /** Makes shared accesses in a thread that is alone. */
     @SuppressWarnings("UnnecessaryAsync") // Calls of a thread-safe map are scheduling points.
     static void computation() {
