@@ -1,5 +1,6 @@
 package dev.detsim.core.run;
 
+import dev.detsim.core.vm.InliningLimits;
 import dev.detsim.core.vm.StackProbe;
 import java.lang.reflect.Field;
 import java.util.List;

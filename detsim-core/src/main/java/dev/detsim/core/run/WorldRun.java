@@ -12,6 +12,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.secret.Secrets;
 import dev.detsim.core.trace.RunStatus;
+import dev.detsim.core.vm.InliningLimits;
 import dev.detsim.core.vm.Unblocker;
 import dev.detsim.core.world.World;
 import dev.detsim.core.world.diagnostics.HeapWatch;

@@ -24,7 +24,7 @@ class StaticStateTest {
             "OpenSessions.latest", "PerBuild.CONDITIONS", "PerBuild.RESETS", "PluginDaemon.connection",
             "PluginDaemon.isDecided", "PooledCarrier.IDLE", "ProgramLoader.KNOWN",
             "ReplayEntry.ASKED", "ReplayEntry.FOUND", "ReplayOrder.isReplayJvm", "Secrets.EXAMINED", "Secrets.KNOWN",
-            "Secrets.openedFiles",
+            "Secrets.openedFiles", "InliningLimits.isLowered",
             "SeparateLoader.isStarted", "ServerVersion.known", "SessionCheck.OPEN",
             "SharedOutput.err", "SharedOutput.out", "SharedRunner.current", "SlowRuns.RUNS", "Snapshot.isWarm",
             "SuiteEntry.LAST", "Surroundings.RUNS", "Surroundings.sharedJvms", "TestHosts.IDLE", "TestJvm.client",

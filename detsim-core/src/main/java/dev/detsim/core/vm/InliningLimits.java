@@ -1,4 +1,4 @@
-package dev.detsim.core.run;
+package dev.detsim.core.vm;
 
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
@@ -10,7 +10,7 @@ import java.lang.management.ManagementFactory;
  * paid off. The compiler takes the hottest methods first, and only those get HotSpot's limit for frequent calls. That limit makes a warm seed
  * of a small program up to a fifth faster, but it would add two fifths to the compile time of a large one.
  */
-final class InliningLimits {
+public final class InliningLimits {
     /** The compile time, in milliseconds, after which frequent calls get the small limit. */
     private static final long HOTTEST_MILLIS = 6_000;
 
@@ -20,14 +20,14 @@ final class InliningLimits {
     }
 
     /** Sets the limits that hold from the first world on. */
-    static void begin() {
+    public static void begin() {
         replaceDefault("InlineSmallCode", 2_500, 600); // The code that creates a lambda's object has 504 bytes.
         // The hook at a method's entry takes three bytes. A recursive method that C1 no longer inlines needs much more stack.
         replaceDefault("C1MaxInlineSize", 35, 38);
     }
 
     /** Lowers the limit for frequent calls if that is due. Call outside the worlds. */
-    static synchronized void review() {
+    public static synchronized void review() {
         if (!isLowered && ManagementFactory.getCompilationMXBean() instanceof CompilationMXBean compilers
                 && compilers.getTotalCompilationTime() > HOTTEST_MILLIS) {
             isLowered = true;
