@@ -61,10 +61,12 @@ public final class ClassFiles {
         return Optional.empty();
     }
 
+    /** Returns the binary name of the superclass; empty for {@code Object}. */
     public static Optional<String> superclass(ClassModel type) {
         return type.superclass().map(parent -> parent.asInternalName().replace('/', '.'));
     }
 
+    /** Returns the binary name of a class. */
     public static String name(ClassModel type) {
         return type.thisClass().asInternalName().replace('/', '.');
     }

@@ -71,6 +71,7 @@ public record Explanation(Failure failure, String test, Replay replay, Optional<
                 .map(found -> found.category().needsNoTrigger() ? found : found.after(subject().before()));
     }
 
+    /** Returns the reasons why a stage is incomplete. */
     public Stream<StageGap> gapsOf(Stage stage) {
         return gaps.stream().filter(gap -> gap.stage() == stage);
     }

@@ -27,7 +27,7 @@ import java.util.Set;
  * Finds the fields that failing lines look at: those that they read, then those that the methods read which they call, then those of the rest of
  * the method that failed. Only the project's own classes are looked at, and only fields that can change.
  */
-public final class FailingLines {
+final class FailingLines {
     private static final int MOST_FIELDS = 8;
     private static final int MOST_FRAMES = 3;
     private static final int MOST_METHODS = 60;
@@ -52,7 +52,7 @@ public final class FailingLines {
     }
 
     /** Each field as {@code com.example.Lease.owner}, those that matter most first; {@code frames} are the innermost of the program. */
-    public static List<String> fields(ClassFiles classes, List<StackTraceElement> frames) {
+    static List<String> fields(ClassFiles classes, List<StackTraceElement> frames) {
         try {
             return new FailingLines(classes).fields(frames);
         } catch (RuntimeException unreadable) {

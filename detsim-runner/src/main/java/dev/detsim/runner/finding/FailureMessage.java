@@ -35,6 +35,7 @@ public final class FailureMessage {
     private final RunResult run;
     private final String text;
 
+    /** Creates the message of a failing run. */
     public FailureMessage(RunResult run) {
         this.run = run;
         text = run.failure().map(FailureMessage::text).map(Secrets::mask).orElse(

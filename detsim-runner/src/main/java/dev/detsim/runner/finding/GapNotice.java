@@ -21,6 +21,7 @@ public final class GapNotice {
         return lines(RewriteGaps.all());
     }
 
+    /** Returns the warning lines for these notes. */
     public static List<String> lines(List<String> notes) {
         return sentences(notes).stream().map(Plain.WARNING::concat).toList();
     }

@@ -14,10 +14,12 @@ public record Rarity(List<PassingRuns> samples) {
     /** The rarity without any passing run. */
     public static final Rarity UNKNOWN = new Rarity(List.of());
 
+    /** Returns the number of passing runs. */
     public long runs() {
         return samples.stream().mapToLong(PassingRuns::size).sum();
     }
 
+    /** Returns the number of passing runs that have a symptom. */
     public long runsWith(Symptom symptom) {
         return samples.stream().mapToLong(sample -> sample.count(symptom.form())).sum();
     }

@@ -23,7 +23,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Identifies a source line by its code instead of its number, so that edits elsewhere in the file make no difference. Not thread-safe. */
-public final class SourceLines {
+final class SourceLines {
     private final ClassFiles classes;
     private final Map<StackTraceElement, String> known = new HashMap<>();
 

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * An ordinary JUnit test that has the threads of a failing one take turns as they did then. It runs that one in a plain JVM, in which threads
  * stop as at breakpoints: so the code stays as it is, and can be stopped between two instructions of a line. Only a test that fails alike is left.
  */
-public final class OrderTest {
+final class OrderTest {
     private static final String TEMPLATE = "OrderTest.txt";
     private static final Pattern PART = Pattern.compile("\\$\\{(\\w+)}");
     /** What the template says of a deadlock. */
@@ -75,7 +75,7 @@ public final class OrderTest {
      * @param type   the class of the failing test
      * @param before its methods that run before each of its tests
      */
-    public static Optional<Path> write(Class<?> type, List<String> before, TestReport test, Path steps) {
+    static Optional<Path> write(Class<?> type, List<String> before, TestReport test, Path steps) {
         var method = test.test().substring(test.test().lastIndexOf('.') + 1);
         return test.firstFailure()
                 .filter(failure -> test.test().equals(type.getName() + "." + method) && Turns.isAll(failure.events())

@@ -8,7 +8,7 @@ import dev.detsim.runner.plan.Trial;
 import java.io.IOException;
 
 /** Keeps the plan of each reported seed in the build directory, for a later replay of that seed that no longer fails. */
-public final class SeedPlans {
+final class SeedPlans {
     private SeedPlans() {
     }
 
@@ -17,7 +17,7 @@ public final class SeedPlans {
      *
      * @param unshrunk the plan to save if there is no minimal one
      */
-    public static void save(Trial trial, Occurrence finding, Explanation explanation, String unshrunk) {
+    static void save(Trial trial, Occurrence finding, Explanation explanation, String unshrunk) {
         var run = explanation.first();
         var file = FailureFiles.seedPlan(trial, run.seed(), explanation.test())
                 .filter(_ -> finding.origin() instanceof Occurrence.Seed && run.steps() > 0);

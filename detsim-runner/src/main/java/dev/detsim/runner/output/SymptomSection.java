@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The section of a failure report with the symptoms that passing runs rarely have. */
-public final class SymptomSection {
+final class SymptomSection {
     /** Maximum number of symptoms that are shown for one exception. */
     private static final int MOST_OF_ONE_EXCEPTION = 2;
     /** A symptom that this share of the passing runs has is routine. */

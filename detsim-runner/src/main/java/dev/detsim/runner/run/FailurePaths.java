@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Recognizes code that runs on the way to a failure, such as the message of an assertion or a {@code catch} block that rethrows. */
-public final class FailurePaths {
+final class FailurePaths {
     private final List<CodeElement> code;
     private final Map<Label, Integer> labels = new HashMap<>();
     private final List<ExceptionCatch> handlers;
@@ -42,7 +42,7 @@ public final class FailurePaths {
     }
 
     /** Returns whether a method in a stack trace can only end by throwing an exception, once the call that it is making has returned. */
-    public static boolean leadsToFailure(ClassLoader loader, StackTraceElement[] stack) {
+    static boolean leadsToFailure(ClassLoader loader, StackTraceElement[] stack) {
         var classes = new ClassFiles(loader);
         return IntStream.range(1, stack.length).filter(index -> !ProgramFrames.isDetsim(stack[index]))
                 .anyMatch(index -> classes

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * is not enough for that, because a bug can return in code that only a variant reaches. The class path, the system properties and the
  * environment must be the same too.
  */
-public final class SearchMemory {
+final class SearchMemory {
     /** The properties that tools set anew for each JVM, or that only select tests and output. */
     private static final Pattern VOLATILE =
             Pattern.compile(

@@ -19,9 +19,9 @@ import java.util.stream.Collectors;
  * The calls of {@code Detsim.sometimes} in a test class, and the tests that can reach each. Classes around the test class and in it count as
  * its own. A condition has the name of its counter, and a test has the name {@code pkg.Class.method}. This class is thread-safe.
  */
-public final class TestConditions {
+final class TestConditions {
     /** The beginning of the name of a condition. */
-    public static final String PREFIX = "sometimes ";
+    static final String PREFIX = "sometimes ";
 
     private static final ClassValue<TestConditions> BY_TEST = new ClassValue<>() {
         @Override
@@ -41,7 +41,7 @@ public final class TestConditions {
     }
 
     /** Returns the conditions of a test class. */
-    public static TestConditions of(Class<?> test) {
+    static TestConditions of(Class<?> test) {
         return BY_TEST.get(test);
     }
 

@@ -12,7 +12,7 @@ import java.util.TreeMap;
  * Finds the operations of an {@code ObjectWorkload} that have thrown in every call of a sweep. An operation that can never return fails its
  * seed, so these need a state that the seeds have not reached. A sweep of only a few of the test's seeds may miss that state by chance, and only gets a warning.
  */
-public final class ThrowingOperations {
+final class ThrowingOperations {
     /** Minimum number of seeds, and of calls of the operation, that fails a sweep. */
     private static final int LEAST = IneffectiveFaults.LEAST;
 
@@ -20,7 +20,7 @@ public final class ThrowingOperations {
     }
 
     /** Returns the message that fails the sweep, if there is one. */
-    public static Optional<String> message(Tally tally) {
+    static Optional<String> message(Tally tally) {
         var names = failing(tally);
         return names.isEmpty() ? Optional.empty()
                 : Optional
