@@ -142,7 +142,7 @@ public final class SimulationHost implements TestHost {
 
     private SubjectRunner runner() {
         if (runner == null) {
-            runner = new SubjectRunner(around, settings, !settings.plainTests().areSimulated());
+            runner = new SubjectRunner(around, settings, !settings.plainTests().areSimulated(), Optional.empty());
         }
         return runner;
     }

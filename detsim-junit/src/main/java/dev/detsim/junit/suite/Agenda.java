@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -23,14 +24,17 @@ final class Agenda {
     private boolean hasSearched;
 
     /** Surveys the units. If none of them has to wait for the search of error handling, that search runs at once. */
-    Agenda(SubjectRunner runner, List<ClassRun> units, boolean mayShareWorlds, BooleanSupplier isCanceled) {
+    Agenda(SubjectRunner runner, List<ClassRun> units, Optional<OrderDependences> orders, boolean mayShareWorlds,
+            BooleanSupplier isCanceled) {
         this.runner = runner;
         this.units = units;
         this.isCanceled = isCanceled;
         var survey = runner.survey();
-        survey.run(() -> subjects().<Subject>map(suite -> suite).toList(),
+        survey.run(
+                () -> subjects().filter(suite -> orders.flatMap(search -> search.tooLongIn(suite)).isEmpty())
+                        .<Subject>map(suite -> suite).toList(),
                 () -> mayShareWorlds ? SpringContexts.groups(sharingSubjects()) : List.of(),
-                Suites.DEFAULTS, isCanceled);
+                orders.isPresent() ? Suites.UNLIMITED : Suites.DEFAULTS, isCanceled);
         if (survey.hasRun()) {
             inOrder(units).stream().filter(unit -> unit.subjects().stream().anyMatch(survey::awaitsSearch))
                     .forEach(waiting::add);

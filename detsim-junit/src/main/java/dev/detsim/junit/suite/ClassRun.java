@@ -178,7 +178,7 @@ final class ClassRun {
             session.awaitSearch();
         }
         simulate(session, selection, worlds);
-        return build -> results(suites.finish(session), selection, build);
+        return build -> results(session.finish(), selection, build);
     }
 
     private Optional<ClassResults> results(TestResult judged, SuiteClass selection, UnitEvents build) {
@@ -244,11 +244,14 @@ final class ClassRun {
         long classes = suites.left();
         for (int next = 0; next < worlds.size() && !session.isRefused()
                 && (next == 0 || !suites.isCanceled()); next++) {
-            suites.run(session, worlds.get(next), classes * (worlds.size() - next));
+            var world = worlds.get(next);
+            long sharing = classes * (worlds.size() - next);
+            suites.run(session, world, defaults -> session.runPlain(world, defaults, sharing));
         }
         for (List<String> left = missed(session.soFar(), selection), tried = List.of(); !left.isEmpty()
                 && !left.equals(tried) && !suites.isCanceled();) {
-            suites.runRest(session, selection.selecting(left), classes);
+            var others = selection.selecting(left);
+            suites.run(session, others, defaults -> session.runRest(others, defaults, classes));
             tried = left;
             left = missed(session.soFar(), selection);
         }

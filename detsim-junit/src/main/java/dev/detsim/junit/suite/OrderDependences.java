@@ -2,11 +2,14 @@ package dev.detsim.junit.suite;
 
 import dev.detsim.EscapeError;
 import dev.detsim.RunResult;
+import dev.detsim.runner.common.RealClocks;
+import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.finding.Check;
 import dev.detsim.runner.finding.Coverage;
 import dev.detsim.runner.finding.FailureIdentity;
 import dev.detsim.runner.finding.StopReason;
-import dev.detsim.runner.plan.Defaults;
+import dev.detsim.runner.finding.TestRecord;
+import dev.detsim.runner.jvm.PlainJvm;
 import dev.detsim.runner.run.Refusals;
 import dev.detsim.runner.run.Tally;
 import dev.detsim.runner.search.Dependence;
@@ -16,11 +19,13 @@ import dev.detsim.runner.search.TestIndex;
 import dev.detsim.runner.search.TestRuns;
 import dev.detsim.runner.session.Probes;
 import dev.detsim.runner.session.SubjectRunner;
+import dev.detsim.runner.session.TestSession;
 import dev.detsim.runner.sweep.FailureKind;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,13 +35,19 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
-import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The order-dependent tests of a flaky-test search. It runs the experiments of an {@link OrderSearch}. */
 final class OrderDependences implements TestRuns {
+    /** The number of seeds that show how often a test fails in an order on which it certainly depends. */
+    private static final int SEEDS_OF_ORDER = 5;
+    /** A race that the order search has seen 3 times in 30 seeds is unlikely to be absent from so many. */
+    private static final int SEEDS_OF_RACE = 60;
+    private static final String TOO_LONG =
+            "its threads were busy until the time limit of the simulation, but it passes on a plain JVM";
+
     private final List<SuiteClass> classes;
     private final SubjectRunner runner;
     private final Probes probes;
@@ -48,37 +59,82 @@ final class OrderDependences implements TestRuns {
     private final Map<Dependence, List<String>> unreported = new LinkedHashMap<>();
     /** The failing runs by test ID and failure key. */
     private final Map<List<Object>, Failed> failingRuns = new LinkedHashMap<>();
+    private final Map<SuiteClass, Optional<Subject>> tooLong = new HashMap<>();
     private StopReason status = StopReason.COMPLETE;
 
     private record Failed(String name, List<String> before, OrderReplay.Probe probe) {
     }
 
     /** A run of the search, and the subject that has the same order up to the failed test. */
-    record FailingRun(SuiteClass suite, OrderReplay.Probe probe) {
+    private record FailingRun(SuiteClass suite, OrderReplay.Probe probe) {
     }
 
-    OrderDependences(List<SuiteClass> classes, SubjectRunner runner, Defaults defaults) {
+    OrderDependences(List<SuiteClass> classes, SubjectRunner runner) {
         this.classes = classes;
         this.runner = runner;
-        this.probes = new Probes(runner, defaults);
+        this.probes = new Probes(runner, Suites.UNLIMITED);
         classes.forEach(suite -> suite.tests()
                 .forEach(id -> index.add(id, TestSequence.nameOf(suite.type(), id, suite.parameters()))));
     }
 
     /** Searches the selected tests of the classes, for about this time. */
-    void search(Duration time, LongSupplier clock, BooleanSupplier isCanceled) {
+    void search(Duration time, BooleanSupplier isCanceled) {
         List<String> names = index.names(_ -> true);
         if (names.size() > 1) {
             var search = new OrderSearch(names, this, line -> runner.print("detsim: " + line), isCanceled);
-            probes.during(subject(names, false), () -> unreported.putAll(search.search(time, clock)));
+            probes.during(subject(names, false),
+                    () -> unreported.putAll(search.search(time, RealClocks.real()::nanos)));
             status = search.isComplete() ? StopReason.COMPLETE
                     : isCanceled.getAsBoolean() ? StopReason.CANCELED : StopReason.OUT_OF_TIME;
         }
     }
 
-    /** Returns how far the search has come. */
-    Coverage coverage() {
-        return new Coverage(Check.TEST_ORDER, status, probes.count(), Optional.empty());
+    /** Runs the seeds of a subject, and then the orders in which its tests have failed. */
+    void run(TestSession session, SuiteClass suite, Runnable seeds) {
+        var part = tooLongIn(suite);
+        if (part.isPresent()) {
+            session.refuse(part.get(), TOO_LONG);
+            return;
+        }
+        seeds.run();
+        var record = session.soFar().records().getLast();
+        record.add(new Coverage(Check.TEST_ORDER, status, probes.count(), Optional.empty()));
+        for (var failing : takeFailing(suite)) {
+            if (failing.orderDependence().isPresent() || !hasFailed(List.of(record), failing.tests())) {
+                runInOrder(session, failing);
+            }
+        }
+        for (var seen : takeFailingRuns(suite)) {
+            if (!hasFailed(session.soFar().records(), seen.suite().tests())) {
+                session.runInOrder(seen.suite(), Suites.UNLIMITED, new OrderReplay(1, Optional.of(seen.probe())));
+            }
+        }
+    }
+
+    /** Returns the tests of a subject that were busy until the time limit, if they pass on a plain JVM. */
+    Optional<Subject> tooLongIn(SuiteClass suite) {
+        var ids = endlessIn(suite);
+        return ids.isEmpty() ? Optional.empty() : tooLong.computeIfAbsent(suite, _ -> suite.separated(ids)
+                .filter(part -> PlainJvm.results(part, System.getProperties()).filter(plain -> ids.stream()
+                        .allMatch(plain::passed) && plain.tests().keySet().stream().allMatch(plain::passed))
+                        .isPresent()));
+    }
+
+    /** One of these tests may reset the state on which the later ones depend, so those that pass run again without it. */
+    private static void runInOrder(TestSession session, SuiteClass suite) {
+        var record = session.runInOrder(suite, Suites.UNLIMITED,
+                new OrderReplay(suite.orderDependence().isPresent() ? SEEDS_OF_ORDER : SEEDS_OF_RACE,
+                        Optional.empty()));
+        var rest = suite.tests().stream().filter(test -> !hasFailed(List.of(record), List.of(test))).toList();
+        if (!rest.isEmpty() && rest.size() < suite.tests().size()) {
+            runInOrder(session, suite.selecting(rest));
+        }
+    }
+
+    private static boolean hasFailed(List<TestRecord> records, List<String> tests) {
+        return records.stream().flatMap(record -> record.findings().failingRuns().stream())
+                .flatMap(finding -> finding.failures().keySet().stream())
+                .anyMatch(id -> tests.stream().anyMatch(test -> TestIndex.areRelated(id, test)));
     }
 
     @Override
@@ -134,7 +190,7 @@ final class OrderDependences implements TestRuns {
     }
 
     /** Returns the runs in which tests of a subject have failed, each only once, whether or not the search could explain them. */
-    List<FailingRun> takeFailingRuns(SuiteClass suite) {
+    private List<FailingRun> takeFailingRuns(SuiteClass suite) {
         Predicate<Failed> isOwn = run -> index.ids(own(suite, List.of(run.name()))).stream().anyMatch(suite::includes);
         var taken = failingRuns.values().stream().filter(isOwn).map(run -> new FailingRun(
                 suite.ordered(new SuiteClass.Order(run.before(), Optional.empty()))
@@ -145,7 +201,7 @@ final class OrderDependences implements TestRuns {
     }
 
     /** Returns the IDs of the tests of a class that were busy until the time limit. */
-    Set<String> endlessIn(SuiteClass suite) {
+    private Set<String> endlessIn(SuiteClass suite) {
         return index.ids(own(suite, endless)).stream()
                 .filter(id -> suite.tests().isEmpty() || suite.tests().contains(id))
                 .collect(Collectors.toSet());
@@ -156,7 +212,7 @@ final class OrderDependences implements TestRuns {
     }
 
     /** Returns the order-dependent tests of a class, each only once. Tests with the same certain dependence share a subject. */
-    List<SuiteClass> takeFailing(SuiteClass suite) {
+    private List<SuiteClass> takeFailing(SuiteClass suite) {
         var subjects = new ArrayList<SuiteClass>();
         unreported.forEach((found, names) -> {
             var own = own(suite, names);

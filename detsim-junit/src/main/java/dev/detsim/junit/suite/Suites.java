@@ -10,7 +10,6 @@ import dev.detsim.junit.entry.SuiteEntry;
 import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.runner.finding.Refusal;
 import dev.detsim.runner.finding.TestOutcome;
-import dev.detsim.runner.finding.TestResult;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.output.table.RowsFile;
@@ -21,9 +20,7 @@ import dev.detsim.runner.search.TestRuns;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.runner.session.TestSession;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +46,9 @@ import org.junit.platform.launcher.LauncherDiscoveryRequest;
 public final class Suites implements SuiteEntry.Found {
     static final Defaults DEFAULTS = Defaults.ofPlainTest(10, 1, RaceRules.NOTICE);
 
+    /** Those of a flaky-test search. A class whose tests have all failed so often needs no further seed. */
+    static final Defaults UNLIMITED = Defaults.ofPlainTest(Integer.MAX_VALUE, 1000, RaceRules.OFF);
+
     private final LauncherDiscoveryRequest request;
     private final Settings settings;
     private final Selection selection;
@@ -60,13 +61,11 @@ public final class Suites implements SuiteEntry.Found {
     private final List<TestDescriptor> simulations = new ArrayList<>();
     private boolean hasTests;
     private @Nullable Agenda agenda;
+    private Optional<OrderDependences> orders = Optional.empty();
     private volatile BooleanSupplier cancellation = () -> false;
-    private @Nullable Means means;
-    /** The daemon that simulates in place of this JVM, which then has no {@link #means}. */
+    private @Nullable SubjectRunner runner;
+    /** The daemon that simulates in place of this JVM, which then has no {@link #runner}. */
     private Optional<RemoteSuites> remote = Optional.empty();
-
-    private record Means(SubjectRunner runner, Optional<Hunt> hunt) {
-    }
 
     /** Takes over the engines that are about to discover the request. A flaky-test search selects all classes, unless {@code detsim.all} names some. */
     public Suites(LauncherDiscoveryRequest request) {
@@ -144,20 +143,20 @@ public final class Suites implements SuiteEntry.Found {
 
     /** Records tests that run without simulation, for the closing table. */
     synchronized void addUnsimulated(String name, long tests, String reason) {
-        means().runner.summary().addUnsimulated(name, tests, reason);
+        runner().summary().addUnsimulated(name, tests, reason);
     }
 
     /** Does the same for tests that a run has refused. */
     synchronized void addRefused(String name, long tests, Refusal refusal) {
         if (refusal.kind() == Refusal.Kind.UPGRADE) {
-            means().runner.summary().addBrokenByUpgrade(name, tests, refusal.reason());
+            runner().summary().addBrokenByUpgrade(name, tests, refusal.reason());
         } else {
             addUnsimulated(name, tests, refusal.reason());
         }
     }
 
     synchronized void print(String line) {
-        means().runner.print(line);
+        runner().print(line);
     }
 
     /** Records selected tests that run without simulation although no run has refused them, and says so at once. */
@@ -166,20 +165,13 @@ public final class Suites implements SuiteEntry.Found {
             remote.get().fallBack(name, tests, reason);
             return;
         }
-        means().runner.print("detsim: %s runs without simulation: %s".formatted(name, reason));
+        runner().print("detsim: %s runs without simulation: %s".formatted(name, reason));
         addUnsimulated(name, tests, reason);
     }
 
     /** Starts the session of a class. */
     synchronized TestSession open(Predicate<String> isSelected) {
-        return means().runner.open(isSelected, this::isCanceled);
-    }
-
-    /** Ends that session, and returns its result. */
-    synchronized TestResult finish(TestSession session) {
-        var result = session.finish();
-        means().hunt.ifPresent(hunt -> hunt.add(result));
-        return result;
+        return runner().open(isSelected, this::isCanceled);
     }
 
     /** Makes all later checks stop as soon as the test run is canceled. */
@@ -194,22 +186,18 @@ public final class Suites implements SuiteEntry.Found {
     /** Returns the order of the work. The first call surveys the units of all engines. */
     synchronized Agenda agenda() {
         if (agenda == null) {
-            agenda = new Agenda(means().runner, units().toList(), !Boolean.getBoolean(TestRuns.ISOLATED),
+            orders = options().flakySearch().map(_ -> new OrderDependences(singleClasses(), runner()));
+            orders.ifPresent(search -> runner().searchFirst(time -> search.search(time, this::isCanceled)));
+            agenda = new Agenda(runner(), units().toList(), orders, !Boolean.getBoolean(TestRuns.ISOLATED),
                     this::isCanceled);
         }
         return agenda;
     }
 
-    /** Runs a class, or some of its tests, as one of the given number of subjects that are left. */
-    synchronized void run(TestSession session, SuiteClass suite, long subjects) {
-        means().hunt.ifPresentOrElse(hunt -> hunt.run(session, suite, subjects),
-                () -> session.run(suite, DEFAULTS, subjects, _ -> false));
-    }
-
-    /** Does the same for those tests of a class that no world has reached. */
-    synchronized void runRest(TestSession session, SuiteClass suite, long subjects) {
-        means().hunt.ifPresentOrElse(hunt -> hunt.run(session, suite, subjects),
-                () -> session.runRest(suite, DEFAULTS, subjects));
+    /** Runs a class or some of its tests, with a method of its session. */
+    synchronized void run(TestSession session, SuiteClass suite, Consumer<Defaults> seeds) {
+        orders.ifPresentOrElse(search -> search.run(session, suite, () -> seeds.accept(UNLIMITED)),
+                () -> seeds.accept(DEFAULTS));
     }
 
     /** Returns whether a sweep has a result for each test. A shard may have no seed, and leaves its results to the merge step. */
@@ -228,8 +216,8 @@ public final class Suites implements SuiteEntry.Found {
             return Optional.empty();
         }
         var session = settings.mode() instanceof Mode.PlanReplay(Path plan)
-                ? means().runner.openReplay(plan, this::isCanceled)
-                : means().runner.open(_ -> true, this::isCanceled);
+                ? runner().openReplay(plan, this::isCanceled)
+                : runner().open(_ -> true, this::isCanceled);
         session.runOnce(classes, new Defaults(Seeds.range(0, 1), DEFAULTS.timeLimit(), DEFAULTS.delays(), 1,
                 RaceRules.OFF, DEFAULTS.date()));
         var result = session.finish();
@@ -248,19 +236,14 @@ public final class Suites implements SuiteEntry.Found {
         return plannedTest().filter(SuiteNames::isJoint).isPresent();
     }
 
-    private Means means() {
-        if (means == null) {
+    private SubjectRunner runner() {
+        if (runner == null) {
             boolean isAlone = simulations.stream().flatMap(root -> root.getDescendants().stream())
                     .noneMatch(test -> test.isTest() || test.mayRegisterTests());
-            var runner = new SubjectRunner(ReplayMain.surroundings(settings()),
-                    isJointReplay() ? settings.withoutPlan() : settings, isAlone);
-            means = new Means(runner, settings.mode() instanceof Mode.FlakySearch(Duration time)
-                    ? Optional.of(new Hunt(Collections.min(List.of(time, settings.execution().budget()
-                            .map(whole -> whole.dividedBy(isAlone ? 1 : 2)).orElse(time))), runner,
-                            this::singleClasses, this::isCanceled))
-                    : Optional.empty());
+            runner = new SubjectRunner(ReplayMain.surroundings(settings()),
+                    isJointReplay() ? settings.withoutPlan() : settings, isAlone, options().flakySearch());
         }
-        return means;
+        return runner;
     }
 
     private Stream<ClassRun> units() {
@@ -305,9 +288,8 @@ public final class Suites implements SuiteEntry.Found {
         if (remote.isPresent()) {
             remote.get().end();
         } else if (!selection.equals(Selection.NOTHING)) {
-            try (var runner = means().runner) {
-                means().hunt.ifPresent(Hunt::print);
-                missing().forEach(runner::print);
+            try (var own = runner()) {
+                missing().forEach(own::print);
             }
         } else {
             // No file would mean that detsim is missing.

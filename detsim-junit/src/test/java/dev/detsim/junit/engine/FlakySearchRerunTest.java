@@ -3,14 +3,13 @@ package dev.detsim.junit.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.race.RaceRules;
-import dev.detsim.junit.host.ReplayMain;
-import dev.detsim.runner.common.Deadline;
 import dev.detsim.runner.option.KnobSource;
 import dev.detsim.runner.option.Knobs;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.session.SubjectRunner;
 import dev.detsim.tests.junit.SeveralTests;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,10 +30,15 @@ class FlakySearchRerunTest {
 
     private static List<String> failedIfTimeIsUpAfter(int seeds) throws Exception {
         var options = Knobs.read(new KnobSource(name -> Optional.ofNullable(OPTIONS.get(name)), Set.of(), Map.of()));
-        try (var runner = new SubjectRunner(ReplayMain.surroundings(), Settings.of(options))) {
+        var machine = new TimedMachine();
+        machine.runTime = Duration.ofMinutes(1).dividedBy(seeds);
+        var settings = Settings.of(options);
+        try (var runner =
+                new SubjectRunner(machine.surroundings(), settings, true, settings.plainTests().flakySearch())) {
+            var defaults = Defaults.ofPlainTest(100, 100, RaceRules.OFF);
+            runner.prepare(new SeveralTests(), defaults);
             var session = runner.open(_ -> true, () -> false);
-            session.search(new SeveralTests(), Defaults.ofPlainTest(100, 100, RaceRules.OFF), Deadline.NONE,
-                    seen -> seen.seeds() >= seeds);
+            session.runPlain(new SeveralTests(), defaults, 1);
             return session.finish().tests().entrySet().stream().filter(test -> test.getValue().outcome().isFailed())
                     .map(Map.Entry::getKey).sorted().toList();
         }

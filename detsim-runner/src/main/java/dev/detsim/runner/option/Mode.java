@@ -1,7 +1,6 @@
 package dev.detsim.runner.option;
 
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.OptionalInt;
 
 /** What a test run does with each test. The options select exactly one mode. */
@@ -32,10 +31,6 @@ public sealed interface Mode {
 
     /** Runs the seeds that failed in an earlier JSON report, and then new seeds. */
     record FixVerification(Path report) implements Mode {
-    }
-
-    /** Runs plain tests under as many seeds as the real time allows. */
-    record FlakySearch(Duration budget) implements Mode {
     }
 
     /** The number of shards of a sweep, and the directory for their results. */

@@ -85,9 +85,10 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
      * @param areSimulated whether any of them run in a simulation
      * @param selection    the tests that {@code detsim.all} names
      * @param after        the tests that run first in each simulation
+     * @param flakySearch  the budget of a flaky-test search, which has unlimited seeds and searches the order of the tests
      */
     public record PlainTests(boolean areSimulated, Optional<String> selection, boolean strict, boolean perMethod,
-            List<String> after) {
+            List<String> after, Optional<Duration> flakySearch) {
     }
 
     /** Parses options for which {@link Knobs#errors} is empty. */

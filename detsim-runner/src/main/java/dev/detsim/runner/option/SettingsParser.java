@@ -35,7 +35,6 @@ record SettingsParser(Knobs given) {
     private Mode mode() {
         return path(Knob.PLAN).<Mode>map(Mode.PlanReplay::new)
                 .or(() -> given.text(Knob.SEED).map(Long::valueOf).map(Mode.SingleSeed::new))
-                .or(() -> given.duration(Knob.HUNT).map(Mode.FlakySearch::new))
                 .or(() -> path(Knob.PROVE).map(Mode.FixVerification::new))
                 .or(() -> path(Knob.RESULTS).map(this::sharded))
                 .orElseGet(Mode.Sweep::new);
@@ -74,10 +73,13 @@ record SettingsParser(Knobs given) {
 
     /** A flaky-test search spends at most a quarter of its time on failures, but enough for a fresh JVM. */
     private Duration usualExplain() {
-        return mode() instanceof Mode.FlakySearch(Duration time)
-                ? Duration.ofSeconds(
-                        Math.clamp(time.toSeconds() / 4, SHORTEST_EXPLAIN.toSeconds(), EXPLAIN.toSeconds()))
-                : EXPLAIN;
+        return flakySearch().map(time -> Duration
+                .ofSeconds(Math.clamp(time.toSeconds() / 4, SHORTEST_EXPLAIN.toSeconds(), EXPLAIN.toSeconds())))
+                .orElse(EXPLAIN);
+    }
+
+    private Optional<Duration> flakySearch() {
+        return mode() instanceof Mode.Sweep ? given.duration(Knob.HUNT) : Optional.empty();
     }
 
     private Settings.Output output() {
@@ -94,7 +96,7 @@ record SettingsParser(Knobs given) {
     private Settings.PlainTests plainTests() {
         return new Settings.PlainTests(given.isForOrdinaryTests(), given.text(Knob.ALL), given.isOn(Knob.STRICT),
                 given.isOn(Knob.PER_METHOD),
-                given.text(Knob.AFTER).map(TestList::parse).orElse(List.of()));
+                given.text(Knob.AFTER).map(TestList::parse).orElse(List.of()), flakySearch());
     }
 
     private Optional<Path> path(Knob option) {

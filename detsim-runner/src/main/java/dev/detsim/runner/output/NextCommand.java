@@ -23,7 +23,8 @@ public final class NextCommand {
     /** Returns its row; empty if the build has no command, or is no sweep. A budget that was too short comes first. */
     public static Optional<SummaryRow> of(ClosingTable table, LaunchTool tool, Settings settings,
             boolean hasPlainTests) {
-        if (!(settings.mode() instanceof Mode.Sweep) || tool.kind() == LaunchTool.Kind.OTHER) {
+        if (!(settings.mode() instanceof Mode.Sweep) || settings.plainTests().flakySearch().isPresent()
+                || tool.kind() == LaunchTool.Kind.OTHER) {
             return Optional.empty();
         }
         boolean wasShort = !table.in(Section.OUT_OF_TIME).isEmpty()

@@ -43,9 +43,9 @@ public record Trial(Subject subject, SimBody body, SweepPlan plan, RaceRules rac
         return plan.seeds().count() == 1;
     }
 
-    /** Returns whether it is part of a flaky-test search, which prints its own table. */
+    /** Returns whether it is part of a flaky-test search, in which thousands of seeds can fail. */
     public boolean isFlakySearch() {
-        return subject.isOrdinary() && settings.mode() instanceof Mode.FlakySearch;
+        return subject.isOrdinary() && settings.plainTests().flakySearch().isPresent();
     }
 
     /** Returns whether it sweeps as many seeds as its test declares. */

@@ -48,9 +48,14 @@ public record FirstSeeds(List<RunResult> runs, List<SweepResult.Cost> batches, O
         return runs.stream().findFirst().flatMap(run -> run.recording().evidence().surveyed());
     }
 
-    /** Returns whether the first run has passed without any decision of its seed, so that all other seeds would repeat it. */
+    /** Returns whether the seed has decided nothing in the first run, so that all other seeds would repeat it. */
+    public boolean ignoresSeed() {
+        return survey().filter(survey -> survey.inputs().isEmpty()).isPresent();
+    }
+
+    /** Returns whether that run has also passed. */
     public boolean areAllAlike() {
-        return survey().filter(survey -> survey.inputs().isEmpty()).isPresent() && Sweep.hasEndedWell(runs.getFirst());
+        return ignoresSeed() && Sweep.hasEndedWell(runs.getFirst());
     }
 
     /** Returns whether a survey has shown that the first seed can have no data race that the detector would find. */

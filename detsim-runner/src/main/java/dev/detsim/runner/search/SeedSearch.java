@@ -86,7 +86,9 @@ public final class SeedSearch implements Search {
         var initial = runs.deadline();
         try (var own = runs.of(trial)) {
             var result = source.sweep(own, rules
-                    .endingIf(soFar -> soFar.seeds() > 0 && time.first().areAllAlike()
+                    .endingIf(soFar -> soFar.seeds() > 0
+                            && (time.first().areAllAlike()
+                                    || (planned == Integer.MAX_VALUE && time.first().ignoresSeed()))
                             && !needsMoreSeeds(soFar, runs.record(), planned))
                     .needing(soFar -> time.endsSweep(runs.deadline(), soFar)
                             && (allowsOvertime(initial) || allowsOvertime(runs.deadline()))
@@ -98,7 +100,7 @@ public final class SeedSearch implements Search {
                 }
             }
             swept = Optional.of(new Swept(trial, result));
-            if (!trial.isSingleSeed() && !trial.isFlakySearch() && runs.record().refusal().isEmpty()) {
+            if (!trial.isSingleSeed() && runs.record().refusal().isEmpty()) {
                 printSummary(trial, result, time.first(),
                         trial.searches().schedules().isEmpty() && !ConditionCheck.lacksSearch(runs.record()));
             } else if (runs.record().refusal().isEmpty()) {

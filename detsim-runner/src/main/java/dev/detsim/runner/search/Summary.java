@@ -86,8 +86,11 @@ public final class Summary {
         var ran = Figures.count(result.tally().seeds());
         var wall = Figures.seconds(result.cost().wallNanos());
         var end = result.cancelled() ? "canceled after" : result.earlyStop().isPresent() ? "stopped after" : "ran";
-        return "%s %s of %s (%s) in %s, %s%s%s".formatted(end, ran, Figures.count(seeds.count(), "seed"), seeds,
-                wall, failed(test, result, isLast), aborted(result), lost(result));
+        var count = seeds.count() == Integer.MAX_VALUE
+                ? "%s (from seed %d)".formatted(Figures.count(result.tally().seeds(), "seed"), seeds.at(0))
+                : "%s of %s (%s)".formatted(ran, Figures.count(seeds.count(), "seed"), seeds);
+        return "%s %s in %s, %s%s%s".formatted(end, count, wall, failed(test, result, isLast), aborted(result),
+                lost(result));
     }
 
     /** A sweep whose seeds all pass may fail for what they have not shown, and does not say "0 failed" before that. */

@@ -190,7 +190,8 @@ public final class RunSummary {
             return; // The table lists the refused tests, and the sweep of the others.
         }
         boolean isComplete = stop == StopReason.COMPLETE;
-        String text = SummaryRow.share(ran, planned) + "  " + stop
+        String text = (planned == Integer.MAX_VALUE ? Figures.count(ran, "seed") : SummaryRow.share(ran, planned))
+                + "  " + stop
                 + (stop == StopReason.OUT_OF_TIME ? run.time().variety().remark() : "");
         if (subject.isOrdinary()) {
             put(new SummaryRow(Section.STATISTICS, nameOf(subject), 0,

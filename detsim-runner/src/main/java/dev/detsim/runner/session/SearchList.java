@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 record SearchList(Setup setup, Optional<Corpus> corpus, SeedRules rules, HandlingSearches handling) {
     List<Search> of(Mode mode) {
         return switch (mode) {
-            case Mode.Sweep _, Mode.FlakySearch _ -> all(savedPlans(), false, SeedSearch.Source.OWN);
+            case Mode.Sweep _ -> all(savedPlans(), false, SeedSearch.Source.OWN);
             case Mode.FixVerification _ when setup.earlier().isEmpty() -> of(new Mode.Sweep());
             case Mode.FixVerification _ -> {
                 var proof = new ProofSearch(setup.earlier(), setup.planner(), trial(), setup.cases());

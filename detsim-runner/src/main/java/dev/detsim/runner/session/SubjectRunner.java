@@ -31,8 +31,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Runs tests one after the other, in the {@link Mode} that the options select. A test framework creates one for each test run, and
@@ -49,17 +51,22 @@ public final class SubjectRunner implements AutoCloseable {
     private final SuiteSurvey survey = new SuiteSurvey(this);
     private final StatusConsole console;
     private final Closing closing;
+    private final boolean hasBudget;
     /** Empty until the first test has started. */
     private Optional<Inputs> inputs = Optional.empty();
     private boolean hasPlainTests;
 
     /** Creates a runner for at least one test. If the base seed is to be random, it prints that of the build. */
     public SubjectRunner(Surroundings around, Settings settings) {
-        this(around, settings, true);
+        this(around, settings, true, Optional.empty());
     }
 
-    /** Creates a runner that gets only half of the time budget unless it {@code isAlone}, because another runner has other kinds of tests. */
-    public SubjectRunner(Surroundings given, Settings settings, boolean isAlone) {
+    /**
+     * Creates a runner that gets only half of the time budget unless it {@code isAlone}, because another runner has other kinds of tests.
+     *
+     * @param flakySearch the budget of a flaky-test search, if the runner has the plain tests
+     */
+    public SubjectRunner(Surroundings given, Settings settings, boolean isAlone, Optional<Duration> flakySearch) {
         closing = new Closing(given, settings);
         console = new StatusConsole(given.console().err(),
                 given.isReal() ? settings.output().progress() : Duration.ZERO, closing::noteOutput);
@@ -68,15 +75,19 @@ public final class SubjectRunner implements AutoCloseable {
         this.settings = settings.given().randomBase() ? settings.withBase(pickBase(around)) : settings;
         this.jvms = new SeedProcessPool(around.jvms(), around.system());
         this.corpus = Corpus.of(settings.files().corpus());
+        var budget = Stream.concat(
+                settings.execution().budget()
+                        .map(whole -> TimeBudget.partOfBuild(whole, around.system()).dividedBy(isAlone ? 1 : 2))
+                        .stream(),
+                flakySearch.map(whole -> TimeBudget.partOfBuild(whole, around.system())).stream())
+                .min(Duration::compareTo);
+        hasBudget = budget.isPresent() && settings.mode() instanceof Mode.Sweep;
         this.resources = new Resources(jvms, new ExplanationTime(settings.execution()),
                 new ResultFiles(this.settings, corpus.filter(_ -> settings.files().corpus().isPresent()),
                         around.console().err()::println),
                 closing.summary,
                 new ReportedCauses(),
-                new TimeBudget(
-                        TimeBudget.partOfBuild(settings.execution().budget().orElse(Duration.ZERO), around.system())
-                                .dividedBy(isAlone ? 1 : 2),
-                        around.clocks()::nanos));
+                new TimeBudget(budget.orElse(Duration.ZERO), flakySearch.isEmpty(), around.clocks()::nanos));
     }
 
     private static long pickBase(Surroundings around) {
@@ -96,7 +107,7 @@ public final class SubjectRunner implements AutoCloseable {
 
     /** Returns whether the tests share a time budget, so that each should be {@linkplain #prepare prepared}. */
     public boolean hasBudget() {
-        return TimeBudget.appliesTo(settings);
+        return hasBudget;
     }
 
     /**
@@ -130,8 +141,14 @@ public final class SubjectRunner implements AutoCloseable {
     boolean searchesErrorHandling() {
         var mode = settings.mode();
         return settings.overrides().searches().filter(Searches::errorHandling).isPresent()
+                && settings.plainTests().flakySearch().isEmpty()
                 && (mode instanceof Mode.Sweep || mode instanceof Mode.Shard || mode instanceof Mode.Merge
                         || mode instanceof Mode.FixVerification);
+    }
+
+    /** Runs a search of all plain classes before their seeds. It is given half of the budget. */
+    public void searchFirst(Consumer<Duration> search) {
+        resources.time().spendFirst(search);
     }
 
     /** Notes that the search of error handling will follow some sessions. Those that {@linkplain TestSession#awaitSearch await it} must finish after it. */
@@ -239,7 +256,7 @@ public final class SubjectRunner implements AutoCloseable {
     /** Returns empty in the modes that do not run the corpus. */
     private Optional<UnusedPlans> unusedPlans() {
         return switch (settings.mode()) {
-            case Mode.Sweep _, Mode.Merge _, Mode.FixVerification _, Mode.FlakySearch _ ->
+            case Mode.Sweep _, Mode.Merge _, Mode.FixVerification _ ->
                 corpus.map(plans -> new UnusedPlans(plans, this::print));
             default -> Optional.empty();
         };

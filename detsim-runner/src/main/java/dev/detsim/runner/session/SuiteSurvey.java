@@ -58,7 +58,7 @@ public final class SuiteSurvey {
     /** Returns whether the options let classes share a world. Their own searches and failing data races need a world for each class. */
     private boolean allowsSharing() {
         var settings = runner.settings();
-        return !settings.plainTests().strict()
+        return !settings.plainTests().strict() && settings.plainTests().flakySearch().isEmpty()
                 && settings.overrides().searches().filter(Searches::hasAny).isEmpty()
                 && settings.overrides().races().filter(RaceRules::canFailARun).isEmpty();
     }

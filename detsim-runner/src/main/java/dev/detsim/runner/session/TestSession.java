@@ -54,16 +54,35 @@ public final class TestSession {
 
     /** Runs one of so many subjects that are left to share the time budget. Its sweep ends early once it {@code isEnough}. */
     public void run(Subject subject, Defaults defaults, long left, Predicate<Tally> isEnough) {
+        run(subject, defaults, left, SeedRules.until(isEnough));
+    }
+
+    /** Does the same for plain tests. When a build tool reruns one that a flaky-test search has failed, the sweep goes as far as the seeds that failed. */
+    public void runPlain(Subject subject, Defaults defaults, long left) {
+        String key = "search " + subject.id() + settings.given().spoken();
+        boolean isRemembered = settings.plainTests().flakySearch().isPresent();
+        long least = isRemembered ? Long.parseLong("0" + BuildMemory.get(key)) : 0;
+        run(subject, defaults, left, SeedRules.NONE.needing(seen -> seen.seeds() < least));
+        if (isRemembered) {
+            long first = runs.getLast().setup().trial().plan().seeds().at(0);
+            Judge.judge(List.of(records.getLast()), _ -> true).listed().stream()
+                    .flatMap(test -> test.findings().stream().filter(finding -> finding.check().isSweep()).limit(1))
+                    .mapToLong(finding -> finding.run().seed() - first + 1).max()
+                    .ifPresent(seeds -> BuildMemory.put(key, Long.toString(seeds)));
+        }
+    }
+
+    private void run(Subject subject, Defaults defaults, long left, SeedRules rules) {
         var turn = runner.survey().turnOf(subject, isCanceled);
         boolean isBorrowed = turn.sweep().filter(own -> own.first().origin() == FirstSeeds.Origin.BORROWED).isPresent();
-        var searches = searches(settings.mode(), SeedRules.until(isEnough)).andThen(all -> all.stream()
+        var searches = searches(settings.mode(), rules).andThen(all -> all.stream()
                 .filter(search -> !isBorrowed || !search.check().has(Check.Trait.REPEATS_SEEDS)).toList());
         Consumer<TimeShare> checks = time -> {
             run(turn.subject(), defaults, searches, time);
             turn.failure().flatMap(failure -> failure.unseenIn(soFar()))
                     .ifPresent(failure -> repeat(failure, defaults, time));
         };
-        if (TimeBudget.appliesTo(settings)) {
+        if (runner.hasBudget()) {
             runner.resources().time().spend(subject, left, checks);
         } else {
             checks.accept(turn.sweep().map(own -> TimeShare.until(Deadline.NONE, own.first(), own.variety()))
@@ -92,7 +111,7 @@ public final class TestSession {
         if (mode instanceof Mode.Merge) {
             run(subject, defaults, searches(new Mode.Sweep(), SeedRules.NONE), Deadline.NONE);
         } else if (!(mode instanceof Mode.Shard || mode instanceof Mode.PlanReplay)) {
-            run(subject, defaults, left, _ -> false);
+            runPlain(subject, defaults, left);
         }
     }
 
@@ -114,25 +133,6 @@ public final class TestSession {
                 : setup -> searches(new Mode.Sweep(), SeedRules.NONE).apply(setup).stream()
                         .filter(search -> search.check().has(Check.Trait.RUNS_SAVED_PLANS)).toList(),
                 Deadline.NONE);
-    }
-
-    /**
-     * Runs a subject of a flaky-test search until a deadline, and returns its record. When a build tool reruns a failed test, the search still
-     * goes as far as the seeds that failed.
-     */
-    public TestRecord search(Subject subject, Defaults defaults, Deadline deadline, Predicate<Tally> isEnough) {
-        var key = "search " + subject.id() + settings.given().spoken();
-        var known = BuildMemory.get(key);
-        long least = known.isEmpty() ? 0 : Long.parseLong(known);
-        run(subject, defaults,
-                searches(settings.mode(), SeedRules.until(isEnough).needing(seen -> seen.seeds() < least)),
-                deadline);
-        long first = runs.getLast().setup().trial().plan().seeds().at(0);
-        Judge.judge(List.of(records.getLast()), _ -> true).listed().stream()
-                .flatMap(test -> test.findings().stream().filter(finding -> finding.check().isSweep()).limit(1))
-                .mapToLong(finding -> finding.run().seed() - first + 1).max()
-                .ifPresent(seeds -> BuildMemory.put(key, Long.toString(seeds)));
-        return records.getLast();
     }
 
     /** Runs plain tests in an order that has failed, and returns their record. */

@@ -2,8 +2,6 @@ package dev.detsim.runner.session;
 
 import dev.detsim.runner.common.Deadline;
 import dev.detsim.runner.common.Subject;
-import dev.detsim.runner.option.Mode;
-import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.run.FirstSeeds;
 import dev.detsim.runner.run.SweepResult;
 import dev.detsim.runner.run.TimeShare;
@@ -51,6 +49,7 @@ public final class TimeBudget {
     private final LongSupplier clock;
     private final long total;
     private final long overtime;
+    private final boolean limitsReports;
     private final Map<Subject, Claim> waiting = new LinkedHashMap<>();
     /** The remaining nanoseconds; negative during the overtime. */
     private long unspent;
@@ -87,16 +86,16 @@ public final class TimeBudget {
     }
 
     TimeBudget(Duration whole, LongSupplier clock) {
+        this(whole, true, clock);
+    }
+
+    /** Creates a budget. Unless it {@code limitsReports}, only {@code detsim.explain} does. */
+    TimeBudget(Duration whole, boolean limitsReports, LongSupplier clock) {
+        this.limitsReports = limitsReports;
         this.clock = clock;
         unspent = Math.max(0, whole.toNanos());
         total = unspent;
         overtime = (long) (OVERTIME * (double) unspent);
-    }
-
-    /** Returns whether there is a budget, and a mode that keeps to it. */
-    static boolean appliesTo(Settings settings) {
-        return settings.execution().budget().isPresent()
-                && (settings.mode() instanceof Mode.Sweep || settings.mode() instanceof Mode.FlakySearch);
     }
 
     /**
@@ -161,6 +160,13 @@ public final class TimeBudget {
         charge(() -> run.accept(Deadline.after(Duration.ofNanos(unspent - reserved), clock)));
     }
 
+    /** Runs a search before all subjects. It gets half of the time, and costs no more whatever it takes. */
+    void spendFirst(Consumer<Duration> search) {
+        long half = unspent / 2;
+        charge(() -> search.accept(Duration.ofNanos(half)));
+        unspent = Math.max(half, unspent);
+    }
+
     /** Runs the checks that a subject has postponed, and their reports. */
     void spendLate(Runnable checks) {
         charge(checks);
@@ -216,7 +222,8 @@ public final class TimeBudget {
     /** The reports of one subject leave half of the time to later subjects, which may fail too. */
     private TimeShare.Limits limits(boolean isLast) {
         var latest = Deadline.after(Duration.ofNanos(unspent).plusNanos(overtime), clock);
-        return new TimeShare.Limits(true, () -> Deadline.after(latest.share(isLast ? 1 : 2), clock),
+        return new TimeShare.Limits(true,
+                () -> limitsReports ? Deadline.after(latest.share(isLast ? 1 : 2), clock) : Deadline.NONE,
                 earliest.map(Claim::first).map(TimeBudget::startUp).orElse(Duration.ZERO));
     }
 

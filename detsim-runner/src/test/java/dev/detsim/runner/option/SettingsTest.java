@@ -27,7 +27,8 @@ class SettingsTest {
         assertThat(mode()).isEqualTo(new Mode.Sweep());
         assertThat(mode("seed=-7")).isEqualTo(new Mode.SingleSeed(-7));
         assertThat(mode("plan=p.txt")).isEqualTo(new Mode.PlanReplay(Path.of("p.txt")));
-        assertThat(mode("hunt=2m")).isEqualTo(new Mode.FlakySearch(Duration.ofMinutes(2)));
+        assertThat(mode("hunt=2m")).isEqualTo(new Mode.Sweep());
+        assertThat(Settings.of(options("hunt=2m")).plainTests().flakySearch()).contains(Duration.ofMinutes(2));
         assertThat(mode("prove=r.json")).isEqualTo(new Mode.FixVerification(Path.of("r.json")));
         assertThat(mode("shards=4", "results=results")).isEqualTo(new Mode.Shard(FOUR, OptionalInt.empty()));
         assertThat(mode("shards=4", "results=results", "shard=3")).isEqualTo(new Mode.Shard(FOUR, OptionalInt.of(3)));

@@ -65,7 +65,7 @@ class ExistingSuitesTest {
     @Test
     void theHuntEndsAsShown() throws IOException, InterruptedException {
         assertThat(withoutNumbers(printed(List.of(STOCK), "-Ddetsim.hunt=10s")))
-                .contains(block("detsim: flaky-test search finished"));
+                .contains(block("detsim: StockTest: stopped after"));
     }
 
     /** The block of the page that begins so. */

@@ -7,6 +7,7 @@ import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMetho
 import dev.detsim.tests.sharing.SharesJvms;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.engine.DiscoverySelector;
@@ -17,27 +18,44 @@ import org.junit.platform.engine.DiscoverySelector;
 class HuntTest {
     @Test
     void listsWhatFailsNowAndThen() {
-        var table = Run.printed(() -> Run.of(Map.of("detsim.hunt", "5s"), List.of(
+        var table = Run.printed(() -> Run.of(Map.of("detsim.hunt", "1h", "detsim.seeds", "100"), List.of(
                 selectMethod(Flaky.class, "losesAnUpdateNowAndThen"), selectMethod(Flaky.class, "failsAlways"))));
-        assertThat(table).containsPattern("flaky-test search finished: [\\d,]+ runs, 2 tests failed")
-                .containsPattern("Flaky.losesAnUpdateNowAndThen\\(\\) +\\d+ +assertion +[\\d,]+ of [\\d,]+ +passes")
-                .containsPattern("Flaky.failsAlways\\(\\) +0 +assertion +([\\d,]+) of \\1 +also fails");
+        assertThat(table).contains("2 tests simulated, 0 not simulated, 2 failed")
+                .containsPattern("losesAnUpdateNowAndThen +[\\d,]+ of [\\d,]+ seeds  needs ")
+                .containsPattern("failsAlways +([\\d,]+) of \\1 seeds  fails on a plain JVM too");
     }
 
-    /** The time is for classes whose threads can meet. */
+    /** The time is for classes whose seeds differ. */
     @Test
-    void aClassWithOneThreadIsDoneAfterAFewSeeds() {
-        var table = Run.printed(() -> Run.of(Map.of("detsim.hunt", "30s"), List.of(selectClass(Alone.class))));
-        assertThat(table).containsPattern("  runs of Alone: \\d \\(single-threaded\\)");
+    void aClassThatTakesNothingFromItsSeedIsDoneAfterOne() {
+        var table = Run.printed(() -> Run.of(Map.of("detsim.hunt", "1h"), List.of(selectClass(Alone.class))));
+
+        assertThat(table).contains("Alone: complete after seed 0");
+    }
+
+    /** The limit on the seeds ends the search, so that the speed of the machine does not matter. */
+    @Test
+    void aFlakyTestWithOneThreadIsFound() {
+        var run = Run.of(Map.of("detsim.hunt", "1h", "detsim.seeds", "200", "detsim.explain", "0"),
+                List.of(selectClass(Dice.class)));
+
+        assertThat(run.failures()).singleElement().asString().contains("not to be equal");
     }
 
     @Test
     void classesWithTheSameSimpleNameAreCountedApart() {
-        var table = Run.printed(() -> Run.of(Map.of("detsim.hunt", "30s"),
+        var table = Run.printed(() -> Run.of(Map.of("detsim.hunt", "1h"),
                 List.of(selectClass(Alone.class), selectClass(Elsewhere.Alone.class))));
 
-        assertThat(table).contains("runs of " + Alone.class.getName() + ":",
-                "runs of " + Elsewhere.Alone.class.getName() + ":");
+        assertThat(table).contains("HuntTest$Alone: complete", "HuntTest$Elsewhere$Alone: complete",
+                "2 tests simulated");
+    }
+
+    static class Dice {
+        @Test
+        void rolls() {
+            assertThat(new Random().nextInt(40)).isNotZero();
+        }
     }
 
     interface Elsewhere {
@@ -48,8 +66,7 @@ class HuntTest {
     /** No test by its name. */
     static class Alone {
         @Test
-        void adds() throws InterruptedException {
-            Thread.sleep(1);
+        void adds() {
             assertThat(1 + 1).isEqualTo(2);
         }
     }
