@@ -1,5 +1,6 @@
 package java.lang;
 
+import dev.detsim.hooks.Nullable;
 import jdk.internal.vm.Continuation;
 import jdk.internal.vm.ContinuationScope;
 import jdk.internal.vm.annotation.DontInline;
@@ -69,7 +70,7 @@ public final class DetsimAccessPoints {
     /** Before an access to plain memory: it is a point in some worlds. */
     @ForceInline
     public static void plain(int site) {
-        if (plainWorlds != 0 && isMarked()) {
+        if (plainWorlds != 0 && ownMark() != null) {
             count(site);
         }
     }
@@ -82,10 +83,10 @@ public final class DetsimAccessPoints {
         thread.vehicle.setContinuation(thread);
     }
 
-    /** Returns false if the calling thread has no points in plain memory. */
+    /** Returns null if the calling thread has no points in plain memory. A boolean would add blocks to each hook, which slows C1 down. */
     @ForceInline
-    static boolean isMarked() {
-        return Thread.currentThread().getContinuation() != null;
+    static @Nullable Object ownMark() {
+        return Thread.currentThread().getContinuation();
     }
 
     /**
@@ -141,7 +142,7 @@ public final class DetsimAccessPoints {
      */
     @ForceInline
     public static void plainCall(Object target, int site) {
-        if (plainWorlds != 0 && isMarked()) {
+        if (plainWorlds != 0 && ownMark() != null) {
             enter(target, site);
         }
     }
@@ -175,7 +176,7 @@ public final class DetsimAccessPoints {
 
     /** Called before a call that already has its point, so that others may also run within the call. */
     public static void receiver(Object target, int site) {
-        if (plainWorlds != 0 && isMarked() && inPlainWorld(site) instanceof DetsimContinuation thread) {
+        if (plainWorlds != 0 && ownMark() != null && inPlainWorld(site) instanceof DetsimContinuation thread) {
             thread.called = target;
         }
     }

@@ -52,7 +52,7 @@ public final class DetsimCallPoints {
     /** Called before an action whose moment few programs can observe. It is a point in the worlds that have points in plain memory. */
     @ForceInline
     public static void rare(int site) {
-        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.isMarked()) {
+        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.ownMark() != null) {
             passSecondary(site, true);
         }
     }
@@ -86,7 +86,7 @@ public final class DetsimCallPoints {
     /** Called before a call through a JDK type that is not thread-safe. */
     @ForceInline
     public static void plainCall(Object target, int site) {
-        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.isMarked()) {
+        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.ownMark() != null) {
             countInPlainWorld(target, site);
         }
     }

@@ -26,6 +26,8 @@ public final class NodeLogs {
     private final SymptomLog log;
     private final SequencedSet<String> logged = new LinkedHashSet<>();
     private final List<String> forbidden = new ArrayList<>();
+    /** Whether a logger has passed an entry to its appenders. Until then, no stack walk can find one. */
+    private boolean hasAppenders;
 
     NodeLogs(SymptomLog log) {
         this.log = log;
@@ -38,6 +40,7 @@ public final class NodeLogs {
 
     /** Notes that a thread passes an entry to a logger's appenders, or begins to print a stack trace. */
     public void begin(SimThread thread, Object entry) {
+        hasAppenders |= !(entry instanceof Throwable);
         if (thread.logging == null || !(entry instanceof Throwable)) {
             thread.logging = entry;
         }
@@ -159,8 +162,8 @@ public final class NodeLogs {
     }
 
     /** Returns whether the calling thread prints for an asynchronous appender, whose event was recorded when it was logged. */
-    private static boolean isInAppender() {
-        return StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName).anyMatch(
+    private boolean isInAppender() {
+        return hasAppenders && StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName).anyMatch(
                 name -> name.equals("ch.qos.logback.core.OutputStreamAppender")
                         || name.equals("org.apache.logging.log4j.core.appender.OutputStreamManager")));
     }
