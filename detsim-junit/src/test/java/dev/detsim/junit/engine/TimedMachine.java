@@ -25,6 +25,8 @@ public final class TimedMachine {
     /** The test name and the seed of each run. */
     final List<String> runs = Collections.synchronizedList(new ArrayList<>());
     public Duration runTime = Duration.ofSeconds(1);
+    /** The further time of each seed 0. */
+    public Duration loadingTime = Duration.ZERO;
     /** The real time that each run was allowed, by the same names. Runs without a limit are absent. */
     final Map<String, Duration> limits = new ConcurrentHashMap<>();
     /** Selects the runs that never end. Each takes all the time that it is allowed. */
@@ -62,7 +64,7 @@ public final class TimedMachine {
                 spentInLoops.add(limit.real());
                 return cutOffInItsLoop(time -> real.runner().run(run.cutOffAfter(time), body));
             }
-            clocks.advance(runTime);
+            clocks.advance(run.seed() == 0 ? runTime.plus(loadingTime) : runTime);
             return real.runner().run(run, body);
         }, real.jvms(), clocks, new Surroundings.Console(out, out), Map.of(), real.system(), real.start(),
                 Replays.NONE);

@@ -29,8 +29,10 @@ public final class NextCommand {
         }
         boolean wasShort = !table.in(Section.OUT_OF_TIME).isEmpty()
                 || table.in(Section.SOME_SEEDS).stream().anyMatch(row -> row.rank().equals(SummaryRow.STOPPED));
+        var enough = table.in(Section.ENOUGH_BUDGET).stream().mapToLong(SummaryRow::tests).max();
         Optional<Setting> more = settings.execution().budget().filter(_ -> wasShort)
-                .map(budget -> setting(Knob.BUDGET, ClosingTable.budgetOf(Math.max(1, MORE_TIME * budget.toSeconds()))))
+                .map(budget -> setting(Knob.BUDGET,
+                        ClosingTable.budgetOf(Math.max(1, enough.orElse(MORE_TIME * budget.toSeconds())))))
                 .or(() -> Optional.of(settings.overrides().searches().isEmpty()
                         ? setting(Knob.ENUMERATE, "error-handling")
                         : setting(Knob.SEEDS,

@@ -1,6 +1,7 @@
 package dev.detsim.runner.run;
 
 import dev.detsim.runner.finding.Occurrence;
+import java.util.function.Supplier;
 
 /** Prints and saves findings while a check runs, so that an interrupted build loses none. */
 public interface FindingLog {
@@ -12,4 +13,9 @@ public interface FindingLog {
 
     /** Prints the queued findings up to an {@linkplain Occurrence#order order}. Returns whether some are not saved yet, and need another call. */
     boolean publish(int upTo);
+
+    /** Returns the triage of a seed that has failed. That can take further runs, so a build that is stopped meanwhile has to list the seed. */
+    default RunOutcome examine(Occurrence failed, Supplier<RunOutcome> triage) {
+        return triage.get();
+    }
 }

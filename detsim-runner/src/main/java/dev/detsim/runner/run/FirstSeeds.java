@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.random.SeedInput;
 import dev.detsim.core.trace.SurveyResult;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -82,12 +83,16 @@ public record FirstSeeds(List<RunResult> runs, List<SweepResult.Cost> batches, O
         return Duration.ofNanos(batches.isEmpty() ? 0 : batches.getFirst().wallNanos());
     }
 
-    /** Returns the expected real time of another batch; zero if there is none. */
+    /** Returns the real time of the fastest later batch, or else the part of the first that was not spent on loading classes. */
     public Duration warmTime() {
-        long cold = coldTime().toNanos();
-        long estimate = Math.max(cold / MOST_SPEED_UP, cold - survey().map(SurveyResult::setUpNanos).orElse(0L));
-        return Duration.ofNanos(batches.stream().skip(1).mapToLong(SweepResult.Cost::wallNanos)
-                .reduce(estimate, Math::min));
+        return batches.size() > 1 ? leastTime() : Collections.max(
+                List.of(leastTime(), coldTime().minusNanos(survey().map(SurveyResult::setUpNanos).orElse(0L))));
+    }
+
+    /** Returns the least that another batch is likely to take. A first batch alone says little about that. */
+    public Duration leastTime() {
+        return Duration.ofNanos(batches.stream().skip(1).mapToLong(SweepResult.Cost::wallNanos).min()
+                .orElse(coldTime().toNanos() / MOST_SPEED_UP));
     }
 
     /** Returns the expected time of one run in the race detector's JVM, which loads the classes again and runs at about half the speed. */

@@ -208,7 +208,11 @@ public final class Runs implements AutoCloseable {
 
     /** Records the run of a seed. */
     public RunOutcome addSeed(RunOptions options, RunResult run) {
-        return add(classify(options, run), 0, _ -> new Occurrence.Seed(options.plan()));
+        var origin = new Occurrence.Seed(options.plan());
+        var suspect = new Occurrence(state.check, trial.subject(), 0, origin, run, Sweep.hasEndedWell(run) ? Map.of()
+                : context.triage().classify(trial.subject(), options, run, Controls.NONE, Triggers.NONE).failures());
+        return add(suspect.failures().isEmpty() ? classify(options, run)
+                : context.log().examine(suspect, () -> classify(options, run)), 0, _ -> origin);
     }
 
     /** Records a classified run, unless it was only cut off, and returns it. The other parameters are those of {@link #run}. */

@@ -57,7 +57,8 @@ public record TimeShare(Deadline deadline, Limits limits, FirstSeeds first, Vari
 
     /** Returns whether a sweep with this deadline has no time for more seeds. After the first seeds, one more batch is always running already. */
     public boolean endsSweep(Deadline ofSweep, Tally soFar) {
-        var needed = first.warmTime().multipliedBy(soFar.seeds() > first.runs().size() ? 2 : 1);
+        var needed = (first.survey().isPresent() ? first.leastTime() : first.warmTime())
+                .multipliedBy(soFar.seeds() > first.runs().size() ? 2 : 1);
         return ofSweep.remaining().compareTo(needed) <= 0 || first.origin() != FirstSeeds.Origin.ALONE;
     }
 

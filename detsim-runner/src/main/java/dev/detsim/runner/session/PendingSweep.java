@@ -54,7 +54,7 @@ final class PendingSweep implements TimeBudget.Claim {
     /**
      * Creates a sweep that has not started.
      *
-     * @param survey  makes its first batch a single seed, which surveys the subject
+     * @param survey  makes its first two batches single seeds, of which the first surveys the subject
      * @param onFailure gets each failure before it is printed; empty if failures and their output are not shown, because other runs will repeat them
      */
     PendingSweep(Supplier<Setup> setUp, SeedProcesses jvms, Optional<SurveyRequest> survey,
@@ -84,7 +84,7 @@ final class PendingSweep implements TimeBudget.Claim {
                 var log = new LiveLog(setup, List.of(), () -> {});
                 announcer = run -> onFailure.ifPresent(action -> log.announceEarly(run, action));
             }
-            int width = survey.isPresent() && first.runs().isEmpty() ? 1 : trial.plan().parallel();
+            int width = survey.isPresent() && first.runs().size() < 2 ? 1 : trial.plan().parallel();
             if (seedsLeft() > 0) {
                 run(trial, trial.plan().seeds().part(first.runs().size(), Math.min(width, seedsLeft())), deadline);
             }
@@ -143,7 +143,11 @@ final class PendingSweep implements TimeBudget.Claim {
                 || own.settings().output().counters()) {
             return Outlines.thinned(run, COMPARED_EVENTS);
         }
-        var recording = run.recording().thinned(KEPT_EVENTS).with(run.recording().evidence().onlySurvey())
+        // The race detector chooses its further seeds by their thread switches.
+        boolean isCandidate = onFailure.isPresent() && !first.runs().isEmpty() && variety.isConcurrent()
+                && own.races().mode() != RaceRules.Mode.OFF;
+        var recording = run.recording().thinned(isCandidate ? COMPARED_EVENTS : KEPT_EVENTS)
+                .with(run.recording().evidence().onlySurvey())
                 .covering(new SiteCoverage(List.of(), List.of(), run.recording().sites().strategy()));
         var tests = first.runs().stream().limit(1).map(RunResult::tests).filter(run.tests()::equals).findAny();
         return run.withRecording(recording).withVerdicts(run.failure(), tests.orElse(run.tests()));

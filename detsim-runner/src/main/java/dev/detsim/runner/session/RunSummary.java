@@ -48,6 +48,8 @@ public final class RunSummary {
 
     /** The rows of the classes that have no verdict yet, and those of the search of error handling. */
     private final Map<String, Map<String, SummaryRow>> soFar = new LinkedHashMap<>();
+    /** The failed seed that the triage is examining. */
+    private Optional<Occurrence> suspect = Optional.empty();
     private final Consumer<Boolean> onChange;
 
     /** Creates a summary without rows. {@code onChange} is told whether a change has added a finding. */
@@ -71,27 +73,53 @@ public final class RunSummary {
         baseline.ifPresent(own -> own.checkNames(entries, loader));
     }
 
-    /** Notes the first seed of a class, for the table of a run that ends early. */
-    synchronized void addSurveyed(Subject subject, RunResult run) {
+    /** Notes the first seeds of a class, for the table of a run that ends early. */
+    synchronized void addSurveyed(Subject subject, RunResult run, int seeds) {
         long tests = run.tests().entrySet().stream().filter(test -> !Tally.isAborted(run.of(test.getKey()))
                 && subject.qualified(test.getKey(), test.getValue().about()).isPresent()).count();
         putSoFar(subject.type().getName(), new SummaryRow(Section.SIMULATED, "", tests, ""));
         if (Sweep.hasEndedWell(run) && run.recording().evidence().surveyed().stream()
                 .anyMatch(survey -> !survey.inputs().isEmpty())) {
-            putSoFar(subject.type().getName(),
-                    new SummaryRow(Section.SOME_SEEDS, SummaryRow.STOPPED, nameOf(subject), 1, "1 seed so far"));
+            addSeedsSoFar(subject, seeds, Integer.MAX_VALUE);
         }
+    }
+
+    /** Notes the number of seeds that a class has had, for that table. */
+    synchronized void addSeedsSoFar(Subject subject, long seeds, int planned) {
+        var row = new SummaryRow(Section.SOME_SEEDS, SummaryRow.STOPPED, nameOf(subject), seeds,
+                seedsOf(seeds, planned) + " so far");
+        soFar.computeIfAbsent(subject.type().getName(), _ -> new LinkedHashMap<>()).put(keyOf(row), row);
+        onChange.accept(false);
+    }
+
+    private static String seedsOf(long ran, int planned) {
+        return planned == Integer.MAX_VALUE ? Figures.count(ran, "seed") : SummaryRow.share(ran, planned);
+    }
+
+    /** Notes the failed seed that is being examined, for that table. It is saved at once if it {@code isNew} that one of its tests fails. */
+    synchronized void setSuspect(Optional<Occurrence> seed, boolean isNew) {
+        suspect = seed;
+        if (seed.isPresent()) {
+            onChange.accept(isNew);
+        }
+    }
+
+    private Stream<SummaryRow> rowsOfSuspect(Occurrence seed) {
+        return unlistedTests(seed).map(test -> SummaryRow.failed(test,
+                "seed " + seed.run().seed() + ", still being examined", Diagnosis.Category.UNKNOWN.alone()));
+    }
+
+    private Stream<String> unlistedTests(Occurrence run) {
+        return run.failures().keySet().stream().map(run::nameOf)
+                .filter(test -> soFar.getOrDefault(run.subject().type().getName(), Map.of()).values().stream()
+                        .noneMatch(row -> row.section() == Section.FAILED && row.subject().equals(test)));
     }
 
     /** Notes a failing run, for that table. */
     synchronized void addFailureSoFar(Occurrence run) {
         if (run.check() != Check.ERROR_HANDLING || !run.subject().isOrdinary()) {
-            String type = run.subject().type().getName();
-            run.failures().keySet().stream().map(run::nameOf)
-                    .filter(test -> soFar.getOrDefault(type, Map.of()).values().stream()
-                            .noneMatch(row -> row.section() == Section.FAILED && row.subject().equals(test)))
-                    .forEach(test -> putSoFar(type,
-                            SummaryRow.failed(test, "seed " + run.run().seed(), Diagnosis.Category.UNKNOWN.alone())));
+            unlistedTests(run).forEach(test -> putSoFar(run.subject().type().getName(),
+                    SummaryRow.failed(test, "seed " + run.run().seed(), Diagnosis.Category.UNKNOWN.alone())));
         }
     }
 
@@ -109,9 +137,13 @@ public final class RunSummary {
         own.rows().stream().filter(row -> row.section() != Section.STATISTICS).forEach(row -> putSoFar(type, row));
     }
 
+    private static String keyOf(SummaryRow row) {
+        return row.section() + row.subject() + row.group();
+    }
+
     private void putSoFar(String type, SummaryRow row) {
         if (soFar.computeIfAbsent(type, _ -> new LinkedHashMap<>())
-                .putIfAbsent(row.section() + row.subject() + row.group(), row) == null) {
+                .putIfAbsent(keyOf(row), row) == null) {
             onChange.accept(row.section() == Section.FAILED);
         }
     }
@@ -190,8 +222,7 @@ public final class RunSummary {
             return; // The table lists the refused tests, and the sweep of the others.
         }
         boolean isComplete = stop == StopReason.COMPLETE;
-        String text = (planned == Integer.MAX_VALUE ? Figures.count(ran, "seed") : SummaryRow.share(ran, planned))
-                + "  " + stop
+        String text = seedsOf(ran, planned) + "  " + stop
                 + (stop == StopReason.OUT_OF_TIME ? run.time().variety().remark() : "");
         if (subject.isOrdinary()) {
             put(new SummaryRow(Section.STATISTICS, nameOf(subject), 0,
@@ -257,6 +288,7 @@ public final class RunSummary {
     /** Returns the rows for a run that ends now. */
     synchronized List<SummaryRow> rowsSoFar() {
         return Stream.of(rows().stream(), soFar.values().stream().flatMap(own -> own.values().stream()),
-                Stream.of(new SummaryRow(Section.UNFINISHED, "", 0, ""))).flatMap(part -> part).toList();
+                suspect.stream().flatMap(this::rowsOfSuspect), Stream.of(new SummaryRow(Section.UNFINISHED, "", 0, "")))
+                .flatMap(part -> part).toList();
     }
 }

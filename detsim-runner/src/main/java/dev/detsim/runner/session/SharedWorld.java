@@ -81,7 +81,7 @@ final class SharedWorld {
     void runRest(Deadline deadline, BooleanSupplier isCanceled) {
         while (!members.isEmpty() && sweep.seedsLeft() > 0 && !isCanceled.getAsBoolean()
                 && !isCutOff(sweep.first().runs().getLast())
-                && deadline.remaining().compareTo(sweep.first().warmTime()) > 0) {
+                && deadline.remaining().compareTo(sweep.first().leastTime()) > 0) {
             runBatch(deadline);
         }
     }

@@ -19,9 +19,11 @@ import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.output.FailureReport;
 import dev.detsim.runner.output.NoticeText;
+import dev.detsim.runner.run.FindingLog;
 import dev.detsim.runner.run.LastWords;
 import dev.detsim.runner.run.PlannedRun;
 import dev.detsim.runner.run.RunContext;
+import dev.detsim.runner.run.RunOutcome;
 import dev.detsim.runner.run.Runs;
 import dev.detsim.runner.run.TimeShare;
 import dev.detsim.runner.search.FailureGroup;
@@ -63,9 +65,53 @@ final class SubjectRun {
             record.findings().failingRuns().forEach(resources.summary()::addFailureSoFar);
         });
         log.skip(time.first());
-        context = new RunContext(record, setup.triage(), resources.jvms(), log, isCanceled,
+        context = new RunContext(record, setup.triage(), resources.jvms(), new Log(resources.summary()), isCanceled,
                 ConcurrentHashMap.newKeySet(), time);
         reports = new FindingReports(setup, context, resources);
+    }
+
+    /** Keeps the status and the table of a stopped build up to date. */
+    private final class Log implements FindingLog {
+        private final RunSummary summary;
+        private final Set<String> suspects = new HashSet<>();
+
+        Log(RunSummary summary) {
+            this.summary = summary;
+        }
+
+        @Override
+        public void add(Occurrence finding) {
+            log.add(finding);
+        }
+
+        @Override
+        public String commandFor(Occurrence run) {
+            return log.commandFor(run);
+        }
+
+        @Override
+        public boolean publish(int upTo) {
+            long seeds = record.runs(Check.SEEDS);
+            if (seeds > time().first().runs().size() && record.subject().isOrdinary()) {
+                summary.addSeedsSoFar(record.subject(), seeds, setup.trial().plan().seeds().count());
+            }
+            return log.publish(upTo);
+        }
+
+        @Override
+        public RunOutcome examine(Occurrence failed, Supplier<RunOutcome> triage) {
+            String before = activity;
+            activity = Plain.line(
+                    "examining the failure of seed %d: %s".formatted(failed.run().seed(),
+                            Failure.headline(failed.run())));
+            summary.setSuspect(Optional.of(failed), suspects.addAll(failed.failures().keySet()));
+            try {
+                return triage.get();
+            } finally {
+                summary.setSuspect(Optional.empty(), false);
+                activity = before;
+            }
+        }
     }
 
     void run() {

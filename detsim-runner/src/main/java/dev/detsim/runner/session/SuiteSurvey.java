@@ -1,5 +1,7 @@
 package dev.detsim.runner.session;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.detsim.core.plan.MainNames;
 import dev.detsim.core.plan.SurveyRequest;
 import dev.detsim.core.race.RaceRules;
@@ -15,6 +17,7 @@ import dev.detsim.runner.plan.Defaults;
 import dev.detsim.runner.run.FirstSeeds;
 import dev.detsim.runner.run.OrderedPool;
 import dev.detsim.runner.run.Sweep;
+import dev.detsim.runner.run.SweepResult;
 import dev.detsim.runner.search.exhaustive.Listing;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,6 +40,9 @@ public final class SuiteSurvey {
     private static final long FEW_STEPS = 10_000;
     /** The usual number of cases for each call stack. */
     private static final int CASES_PER_STACK = 4;
+
+    /** The seeds for the estimate ignore the weights, so they run only if a budget is so many times as long as the first seeds. */
+    private static final int TIME_FOR_ESTIMATE = 10;
 
     private final SubjectRunner runner;
     private final Map<Subject, PendingSweep> sweeps = new ConcurrentHashMap<>();
@@ -89,7 +95,7 @@ public final class SuiteSurvey {
         for (var group : groups) {
             var world = new SharedWorld(group, joint -> newSweep(joint, defaults, true), failures::put);
             group.forEach(member -> worlds.put(member, world));
-            tasks.add(() -> survey(world, group, defaults));
+            tasks.add(() -> survey(world, group, defaults, Deadline.NONE));
         }
         subjects.stream().filter(subject -> !worlds.containsKey(subject))
                 .forEach(subject -> tasks.add(() -> survey(subject, defaults)));
@@ -99,7 +105,27 @@ public final class SuiteSurvey {
                 .formatted(times.size(), Figures.count(subjects.size(), "class", "classes")))) {
             runAll(tasks, isCanceled);
         }
-        plan(subjects, Duration.ofNanos(clocks.nanos() - start));
+        var took = Duration.ofNanos(clocks.nanos() - start);
+        boolean hasEstimate = subjects.size() > 1 && (!runner.hasBudget()
+                || runner.resources().time().unspent().dividedBy(TIME_FOR_ESTIMATE).compareTo(took) > 0);
+        if (hasEstimate) {
+            runSecondSeeds(subjects, defaults, isCanceled);
+        }
+        plan(subjects, took, Duration.ofNanos(clocks.nanos() - start), hasEstimate);
+    }
+
+    /** A first seed mostly loads classes, so only a second one shows what the others cost. */
+    private void runSecondSeeds(List<Subject> subjects, Defaults defaults, BooleanSupplier isCanceled) {
+        var deadline = runner.hasBudget()
+                ? Deadline.after(runner.resources().time().unspent(), runner.around().clocks()::nanos) : Deadline.NONE;
+        var tasks = new ArrayList<Runnable>();
+        subjects.stream().map(worlds::get).filter(world -> world != null && world.sweep().seedsLeft() > 0).distinct()
+                .forEach(world -> tasks.add(() -> survey(world, world.members(), defaults, deadline)));
+        subjects.stream().filter(subject -> sweeps.containsKey(subject) && sweeps.get(subject).seedsLeft() > 0)
+                .forEach(subject -> tasks.add(() -> survey(subject, requireNonNull(sweeps.get(subject)), deadline)));
+        try (var _ = runner.status(() -> "running the second seeds, to estimate the rest")) {
+            runAll(tasks, isCanceled);
+        }
     }
 
     private void runAll(List<Runnable> tasks, BooleanSupplier isCanceled) {
@@ -131,14 +157,17 @@ public final class SuiteSurvey {
     }
 
     private void survey(Subject subject, Defaults defaults) {
-        var sweep = newSweep(subject, defaults, false);
-        sweep.runBatch(Deadline.NONE);
+        survey(subject, newSweep(subject, defaults, false), Deadline.NONE);
+    }
+
+    private void survey(Subject subject, PendingSweep sweep, Deadline deadline) {
+        sweep.runBatch(deadline);
         sweeps.put(subject, sweep);
         note(subject, sweep.first(), sweep.calls(), sweep.first().warmTime());
     }
 
-    private void survey(SharedWorld world, List<SharingSubject> group, Defaults defaults) {
-        world.runBatch(Deadline.NONE);
+    private void survey(SharedWorld world, List<SharingSubject> group, Defaults defaults, Deadline deadline) {
+        world.runBatch(deadline);
         var members = world.members();
         for (var member : group) {
             if (members.contains(member)) {
@@ -151,9 +180,9 @@ public final class SuiteSurvey {
     }
 
     private void note(Subject subject, FirstSeeds first, HandlingSurvey calls, Duration time) {
-        times.put(subject, first.coldTime());
+        times.put(subject, Duration.ofNanos(first.batches().stream().mapToLong(SweepResult.Cost::wallNanos).sum()));
         first.runs().stream().findFirst().ifPresent(run -> {
-            runner.summary().addSurveyed(subject, run);
+            runner.summary().addSurveyed(subject, run, first.runs().size());
             if (Sweep.hasEndedWell(run) && runner.searchesErrorHandling()) {
                 listings.put(subject, Listing.of(calls, run, time));
             }
@@ -161,17 +190,19 @@ public final class SuiteSurvey {
     }
 
     /** Gives the time budget its claims, and prints the estimate. */
-    private void plan(List<Subject> subjects, Duration took) {
+    private void plan(List<Subject> subjects, Duration took, Duration spent, boolean hasEstimate) {
         var claims = new LinkedHashMap<Subject, TimeBudget.Claim>();
         subjects.forEach(subject -> sweepOf(subject).ifPresent(sweep -> claims.put(keyOf(subject), sweep)));
         double search = searchNanos(subjects);
         if (runner.hasBudget()) {
-            runner.resources().time().addSurveyed(claims, took, search);
+            runner.resources().time().addSurveyed(claims, spent, search);
         }
         if (subjects.size() > 1) {
             runner.print(new SurveyLine(
                     subjects.stream().flatMap(subject -> sweepOf(subject).stream()).map(PendingSweep::first).toList(),
-                    took, claims.values().stream().mapToDouble(TimeBudget.Claim::neededNanos).sum(), search)
+                    took, hasEstimate ? claims.values().stream().mapToDouble(TimeBudget.Claim::neededNanos).sum()
+                            : Double.POSITIVE_INFINITY,
+                    search)
                     .text(runner.hasBudget() ? Optional.of(runner.resources().time().unspent()) : Optional.empty()));
         }
     }

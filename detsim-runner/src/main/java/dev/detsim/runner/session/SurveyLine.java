@@ -11,7 +11,8 @@ import java.util.Optional;
  * The line that follows the survey, with the estimate of the rest.
  *
  * @param classes     the first seed of each class
- * @param seedNanos   the expected time of the other seeds and the race detector; infinite if the classes have searches of their own
+ * @param seedNanos   the expected time of the other seeds and the race detector; infinite if the classes have searches of their own, or if a
+ *                    budget has left no time to measure it
  * @param searchNanos the expected time of the search of error handling
  */
 record SurveyLine(List<FirstSeeds> classes, Duration took, double seedNanos, double searchNanos) {

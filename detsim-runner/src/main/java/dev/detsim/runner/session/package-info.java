@@ -5,7 +5,7 @@
  * <h2>Shares of the time budget</h2>
  *
  * <p>Every simulation first runs one seed on each worker. If time allows, a second seed shows its cost without class loading.
- * Plain classes run one seed in the {@link dev.detsim.runner.session.SuiteSurvey}.
+ * Plain classes run theirs in the {@link dev.detsim.runner.session.SuiteSurvey}.
  * The tests then divide the remaining time by these weights:
  *
  * <ul>
