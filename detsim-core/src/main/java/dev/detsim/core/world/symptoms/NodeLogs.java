@@ -163,9 +163,10 @@ public final class NodeLogs {
 
     /** Returns whether the calling thread prints for an asynchronous appender, whose event was recorded when it was logged. */
     private boolean isInAppender() {
-        return hasAppenders && StackWalker.getInstance().walk(frames -> frames.map(StackWalker.StackFrame::getClassName).anyMatch(
-                name -> name.equals("ch.qos.logback.core.OutputStreamAppender")
-                        || name.equals("org.apache.logging.log4j.core.appender.OutputStreamManager")));
+        return hasAppenders && StackWalker.getInstance()
+                .walk(frames -> frames.map(StackWalker.StackFrame::getClassName).anyMatch(
+                        name -> name.equals("ch.qos.logback.core.OutputStreamAppender")
+                                || name.equals("org.apache.logging.log4j.core.appender.OutputStreamManager")));
     }
 
     private void check(SimThread thread, String message, @Nullable Throwable thrown) {
