@@ -46,8 +46,11 @@ class BaselineCauseTest {
     @Test
     void aRaceAmongHarmlessFaultsStaysExcusedAndExcusesNoFault() throws Exception {
         String test = "raceThenKill";
-        var build = build(test).acceptingFailures().with("base=1000");
+        // A fragile entry excuses only its own kinds of faults, so the baseline needs enough seeds to meet each kind.
+        var entries = build(test).with("seeds=200").withBaseline(List.of()).run().newEntries();
+        var build = build(test).with("base=1000").withBaseline(entries);
 
+        assertThat(causes(entries)).containsExactlyInAnyOrder("preemption", "fragile-kill", "fragile-pause");
         build.run().expect(test, PASSED);
         assertThat(causes(build.runEdited().expect(test, FAILED).newEntries())).containsExactly("kill");
     }
