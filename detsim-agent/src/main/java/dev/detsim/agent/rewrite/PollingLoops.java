@@ -18,6 +18,7 @@ import org.objectweb.asm.tree.MethodNode;
 /** Inserts the hooks that count the iterations of {@linkplain LoopExits polling and retry loops}, so that virtual time can pass faster in them. */
 public final class PollingLoops {
     static final String HOOKS = "java/lang/DetsimPollingLoops";
+    static final int IDEMPOTENT = DetsimRetries.IDEMPOTENT;
 
     private final InsnList code;
     private final String hookSuffix;
@@ -75,7 +76,7 @@ public final class PollingLoops {
 
     private static int id(String owner, MethodNode method, int index, Loop loop) {
         return (owner + method.name + method.desc + index).hashCode() << 2
-                | (IdempotentCalls.areAllEffectsOf(loop) ? DetsimRetries.IDEMPOTENT : 0) | 1;
+                | (IdempotentCalls.areAllEffectsOf(loop) ? IDEMPOTENT : 0) | 1;
     }
 
     private void countRetries(Loop loop, int id) {

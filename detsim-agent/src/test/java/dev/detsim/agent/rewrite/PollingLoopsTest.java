@@ -380,7 +380,7 @@ class PollingLoopsTest {
                 .map(MethodInsnNode.class::cast).toList();
         assertThat(calls).extracting(call -> call.name).contains("leaves").doesNotContain("repeats");
         assertThat(calls).filteredOn(call -> call.name.equals("retries")).singleElement()
-                .extracting(call -> ((int) ((LdcInsnNode) call.getPrevious()).cst & DetsimRetries.IDEMPOTENT) != 0)
+                .extracting(call -> ((int) ((LdcInsnNode) call.getPrevious()).cst & PollingLoops.IDEMPOTENT) != 0)
                 .isEqualTo(method.name.startsWith("idempotent"));
     }
 
