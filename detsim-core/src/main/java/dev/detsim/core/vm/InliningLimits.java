@@ -2,6 +2,7 @@ package dev.detsim.core.vm;
 
 import java.lang.management.CompilationMXBean;
 import java.lang.management.ManagementFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sets how much the JIT compilers inline. A flag that the user has set stays as it is, and no flag changes a run.
@@ -13,6 +14,8 @@ import java.lang.management.ManagementFactory;
 public final class InliningLimits {
     /** The compile time, in milliseconds, after which frequent calls get the small limit. */
     private static final long HOTTEST_MILLIS = 6_000;
+    /** Null in a JVM that only interprets. */
+    private static final @Nullable CompilationMXBean COMPILERS = ManagementFactory.getCompilationMXBean();
 
     private static boolean isLowered;
 
@@ -28,8 +31,7 @@ public final class InliningLimits {
 
     /** Lowers the limit for frequent calls if that is due. Call outside the worlds. */
     public static synchronized void review() {
-        if (!isLowered && ManagementFactory.getCompilationMXBean() instanceof CompilationMXBean compilers
-                && compilers.getTotalCompilationTime() > HOTTEST_MILLIS) {
+        if (!isLowered && COMPILERS != null && COMPILERS.getTotalCompilationTime() > HOTTEST_MILLIS) {
             isLowered = true;
             replaceDefault("FreqInlineSize", 325, 70);
         }
