@@ -20,11 +20,11 @@ class FlakySearchRerunTest {
     private static final Map<String, String> OPTIONS =
             Map.of("detsim.hunt", "1m", "detsim.parallel", "1", "detsim.explain", "0");
 
-    /** The tests fail in the seeds 2, 3 and 4. */
+    /** The tests fail in the seeds 2, 3 and 4. A sweep starts no seed once only the time of two is left. */
     @Test
     void aRerunReachesTheFailingSeedsEvenIfItsTimeIsUp() throws Exception {
         assertThat(failedIfTimeIsUpAfter(1)).isEmpty();
-        assertThat(failedIfTimeIsUpAfter(6)).containsExactly("early", "hanging", "late");
+        assertThat(failedIfTimeIsUpAfter(8)).containsExactly("early", "hanging", "late");
         assertThat(failedIfTimeIsUpAfter(1)).containsExactly("early", "hanging", "late");
     }
 
