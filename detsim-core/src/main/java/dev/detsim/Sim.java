@@ -163,7 +163,10 @@ public interface Sim {
      */
     void neverLogs(String text);
 
-    /** Adds to a counter of this run, which the summary of a sweep shows as least, median and total. */
+    /**
+     * Adds to a counter of this run, which the summary of a sweep shows as least, median and total. No such counter affects a verdict. If
+     * detsim uses the name itself, as it does {@code connections}, the counter is called {@code test's connections}.
+     */
     void count(String counter, long delta);
 
     /**

@@ -36,10 +36,10 @@ record ThrowingMethods<T>(List<ObjectWorkload.Method<T>> methods, Supplier<? ext
             String name = call.input().substring(0, call.input().lastIndexOf('('));
             if (call.outcome() instanceof Outcome.Returned<Object> returned
                     && returned.output() instanceof ObjectModel.Thrown thrown) {
-                sim.count(CounterNames.WORKLOAD_THROWS + name + " " + thrown.type(), 1);
+                WorldAccess.of(sim).count(CounterNames.WORKLOAD_THROWS + name + " " + thrown.type());
                 throwing.putIfAbsent(name, call);
             } else {
-                sim.count(CounterNames.WORKLOAD_RETURNS + name, 1);
+                WorldAccess.of(sim).count(CounterNames.WORKLOAD_RETURNS + name);
                 returning.add(name);
             }
         }

@@ -45,6 +45,9 @@ public interface WorldAccess extends Integration {
     /** Prints to the standard output of the caller's process, even for a class that the agent does not rewrite. */
     void print(String text);
 
+    /** Adds 1 to one of detsim's own counters, which {@link Sim#count} cannot reach. */
+    void count(String counter);
+
     /** Adds a warning to the sweep's summary. Equal sentences are printed once. */
     void warn(String sentence);
 

@@ -16,6 +16,7 @@ import dev.detsim.core.node.SimNodes;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.time.Span;
 import dev.detsim.core.trace.CounterNames;
+import dev.detsim.core.trace.TestCounters;
 import dev.detsim.core.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -219,7 +220,7 @@ final class WorldSim implements Sim {
 
     @Override
     public void count(String counter, long delta) {
-        here().log.count(requireNonNull(counter, "counter [null]: expected a name"), delta);
+        here().log.count(TestCounters.nameOf(requireNonNull(counter, "counter [null]: expected a name")), delta);
     }
 
     @Override

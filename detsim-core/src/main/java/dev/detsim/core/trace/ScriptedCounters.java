@@ -6,12 +6,13 @@ public final class ScriptedCounters {
     public static final String CALLS = "scripted fault: ";
     /** Prefix of a call's name; positive if its fault has met traffic. */
     public static final String MET = "scripted fault met traffic: ";
+    static final String FUTILE = "scripted fault is futile: ";
 
     private ScriptedCounters() {
     }
 
     /** Returns the prefix of a reason why a call's fault can have no effect. The counter has the number of calls to which it applies. */
     public static String futile(String call) {
-        return "scripted fault is futile: " + call + ": ";
+        return FUTILE + call + ": ";
     }
 }

@@ -77,7 +77,7 @@ public final class Containers {
     public void started(Node node, List<String> notices) {
         running.add(node);
         hasNewNode |= !isInTest;
-        sim.count(CounterNames.CONTAINERS, 1);
+        WorldAccess.of(sim).count(CounterNames.CONTAINERS);
         notices.forEach(WorldAccess.of(sim)::warn);
         retarget();
     }

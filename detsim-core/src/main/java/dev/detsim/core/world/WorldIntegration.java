@@ -110,6 +110,11 @@ final class WorldIntegration implements WorldAccess {
     }
 
     @Override
+    public void count(String counter) {
+        log.count(counter, 1);
+    }
+
+    @Override
     public void warn(String sentence) {
         threads.checkInside("WorldAccess");
         log.count(CounterNames.CONTAINER_NOTICE + sentence, 1);

@@ -97,7 +97,7 @@ final class LaunchedBody implements HostedBody {
                         Jupiter.isTest(method) ? once : new AsTestMethod(subject.test()), subject.parameters(), more),
                 WorldLauncher.listeners(outcome, subject.parameters()));
         if (outcome.isDisabled && !outcome.hasPassed) {
-            sim.count(CounterNames.DISABLED, 1);
+            Worlds.count(CounterNames.DISABLED);
         }
         outcome.throwUnlessPassed();
     }

@@ -80,7 +80,7 @@ record SuiteBody(SuiteClass suite) implements HostedBody {
             recorder.throwFirst();
         }
         var left = threadsLeft();
-        left.forEach(name -> sim.count(CounterNames.LEAKED_THREAD + name, 1));
+        left.forEach(name -> Worlds.count(CounterNames.LEAKED_THREAD + name));
         if (isStrict && !left.isEmpty()) {
             recorder.failOutsideTests(new LeakedThreadsError(suite.spoken(), left));
         }
