@@ -2,10 +2,11 @@ package dev.detsim.agent.statics;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
@@ -95,32 +96,27 @@ final class Facts {
     }
 
     private <T extends @Nullable Object> T walk(Function<Walk, T> question) {
-        Walk walk = new Walk(classes.remembering(new TreeSet<>()), answers);
-        T answer = question.apply(walk);
-        walk.end();
-        classes.asked().addAll(walk.classes.asked());
-        return answer;
+        return question.apply(new Walk(classes, answers));
     }
 
-    /** One walk through the questions: it knows which are open, and what it has found. */
+    /**
+     * One walk through the questions. An answer depends only on the classes that its own question has asked for, and not on those of the
+     * questions around it, so a library does not depend on its callers. The questions of a cycle share their classes, and are stored
+     * together, as in Tarjan's algorithm for strongly connected components.
+     */
     private static final class Walk {
-        private final Hierarchy classes;
         private final Answers answers;
-        private final Set<Question> open = new HashSet<>();
+        /** The questions that are open, or part of an open cycle, with their positions. */
+        private final SequencedMap<Question, Integer> pending = new LinkedHashMap<>();
         private final Map<Question, Boolean> found = new HashMap<>();
+        /** Records the classes of the innermost open question. */
+        private Hierarchy classes;
+        /** The lowest position that the innermost open question has reached. */
+        private int lowest;
 
         Walk(Hierarchy classes, Answers answers) {
             this.classes = classes;
             this.answers = answers;
-        }
-
-        /** Keeps the answers. Each depends on all classes that were asked for, since circles go both ways. */
-        void end() {
-            if (found.isEmpty()) {
-                return;
-            }
-            Set<String> asked = Set.copyOf(classes.asked());
-            found.forEach((question, value) -> answers.known.put(question, new Answer(value, asked)));
         }
 
         private boolean ask(Question question, BooleanSupplier answer) {
@@ -129,14 +125,33 @@ final class Facts {
                 classes.asked().addAll(known.classes);
                 return known.value;
             }
-            Boolean here = found.get(question);
-            if (here != null || !open.add(question)) {
-                return here != null && here;
+            int position = pending.size();
+            Integer earlier = pending.putIfAbsent(question, position);
+            if (earlier != null) {
+                lowest = Math.min(lowest, earlier);
+                return found.getOrDefault(question, false);
             }
+            Hierarchy outer = classes;
+            int lowestOfOuter = lowest;
+            classes = outer.remembering(new TreeSet<>());
+            lowest = position;
             boolean value = answer.getAsBoolean();
-            open.remove(question);
             found.put(question, value);
+            if (lowest == position) {
+                storeFrom(position);
+            }
+            outer.asked().addAll(classes.asked());
+            classes = outer;
+            lowest = Math.min(lowest, lowestOfOuter);
             return value;
+        }
+
+        private void storeFrom(int position) {
+            Set<String> asked = Set.copyOf(classes.asked());
+            while (pending.size() > position) {
+                Question question = pending.pollLastEntry().getKey();
+                answers.known.put(question, new Answer(found.remove(question), asked));
+            }
         }
 
         boolean isShared(ClassModel model, FieldKey field) {
