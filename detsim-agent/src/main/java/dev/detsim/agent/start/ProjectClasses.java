@@ -36,7 +36,8 @@ final class ProjectClasses implements DetsimProject.Agent {
     public boolean canReload(String packageName) {
         return !Exclusions.contains(packageName.replace('.', '/') + "/Any")
                 && !packageName.matches("dev\\.detsim\\.(check|kafka|testcontainers)(\\..*)?")
-                && DetsimClasses.early.stream().noneMatch(name -> packageOf(name).equals(packageName));
+                && DetsimClasses.early.stream().noneMatch(name -> packageOf(name).equals(packageName))
+                && (packages.isEmpty() || !statics.hasDependedOn(name -> packageOf(name).equals(packageName)));
     }
 
     @Override

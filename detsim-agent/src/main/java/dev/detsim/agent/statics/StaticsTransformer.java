@@ -286,8 +286,14 @@ public final class StaticsTransformer {
                     }
                 });
             }
-            return kept.values().stream().flatMap(entry -> entry.depends().keySet().stream()).noneMatch(isOfProject);
+            return !hasDependedOn(isOfProject);
         }
+    }
+
+    /** Returns whether the rewriting of a class of the class path has looked for a class whose internal name matches. */
+    public boolean hasDependedOn(Predicate<String> names) {
+        return of(ClassLoader.getSystemClassLoader()).made.values().stream()
+                .flatMap(entry -> entry.depends().keySet().stream()).anyMatch(names);
     }
 
     /** Whether a class keeps its static state for the whole JVM: it was loaded before, or is listed. */

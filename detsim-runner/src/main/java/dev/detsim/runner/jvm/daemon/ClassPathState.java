@@ -24,8 +24,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The files that must stay as they are while a daemon lives: all of its class path, except the class files in the project's packages. Libraries
- * and the JDK may remember what they have read from a resource, so resources count too.
+ * The files that must stay as they are while a daemon lives: all of its class path, except the class files in the project's packages, and the
+ * resources in directories. {@link RememberedFiles} watches those, but not while the JVM starts and looks for service providers.
  */
 final class ClassPathState {
     private static final String CLASS = ".class";
@@ -53,7 +53,7 @@ final class ClassPathState {
             (isOwn(jar) ? ofOwnJars : ofLibraries).addAll(packagesOf(jar));
         }
         ofOwnJars.stream().filter(this::isOfProject).forEach(packages::add);
-        versions = versions(packages);
+        versions = versions();
     }
 
     private static boolean isOwn(Path jar) throws IOException {
@@ -83,7 +83,7 @@ final class ClassPathState {
 
     /** The classes of one package need one loader, so a package that a library has too stays with the library. */
     private boolean isOfProject(String name) {
-        return !ofLibraries.contains(name) && canReload.test(name);
+        return packages.contains(name) || (!ofLibraries.contains(name) && canReload.test(name));
     }
 
     /** Returns the packages whose classes are loaded anew for each build. */
@@ -96,18 +96,15 @@ final class ClassPathState {
         return classFiles;
     }
 
-    /** Returns the first difference from the files as they are now. */
+    /** Adds the project's new packages, and returns the first difference from the files as they are now. */
     Optional<String> change() throws IOException {
-        var found = new TreeSet<String>();
-        var now = versions(found);
+        var now = versions();
         return Stream.concat(versions.keySet().stream(), now.keySet().stream())
                 .filter(file -> !versions.getOrDefault(file, "").equals(now.get(file))).findFirst()
-                .map(file -> "[" + file + "] has changed")
-                .or(() -> found.stream().filter(name -> !packages.contains(name)).findFirst()
-                        .map(name -> "the package [" + name + "] is new"));
+                .map(file -> "[" + file + "] has changed");
     }
 
-    private Map<Path, String> versions(Set<String> foundPackages) throws IOException {
+    private Map<Path, String> versions() throws IOException {
         var all = new TreeMap<Path, String>();
         classFiles.clear();
         for (var file : otherFiles) {
@@ -116,7 +113,7 @@ final class ClassPathState {
         for (var entry : classPath) {
             if (Files.isDirectory(entry)) {
                 all.put(entry, "directory");
-                addDirectory(entry, all, foundPackages);
+                addDirectory(entry, all);
             } else {
                 all.put(entry, FileVersions.stamp(entry));
             }
@@ -124,18 +121,17 @@ final class ClassPathState {
         return all;
     }
 
-    /** In some IDEs, detsim's reports are in the folder {@code detsim} among the classes. */
-    private void addDirectory(Path root, Map<Path, String> all, Set<String> foundPackages) throws IOException {
+    private void addDirectory(Path root, Map<Path, String> all) throws IOException {
         try (var files = Files.find(root, Integer.MAX_VALUE, (_, attributes) -> attributes.isRegularFile(),
                 FileVisitOption.FOLLOW_LINKS)) {
             for (var file : files.toList()) {
                 String name = root.relativize(file).toString().replace(File.separatorChar, '/');
                 if (isClass(name) && isOfProject(packageOf(name))) {
-                    foundPackages.add(packageOf(name));
+                    packages.add(packageOf(name));
                     classFiles.add(file);
                 } else if (isClass(name)) {
                     all.put(file, FileVersions.stamp(file));
-                } else if (!name.startsWith("detsim/")) {
+                } else if (name.startsWith("META-INF/services/")) {
                     all.put(file, FileVersions.content(file));
                 }
             }

@@ -5,6 +5,7 @@ import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.run.ProjectScope;
 import dev.detsim.core.run.RewrittenClasses;
 import dev.detsim.core.run.Worlds;
+import dev.detsim.runner.common.plugin.Jacoco;
 import dev.detsim.runner.common.plugin.WorkLength;
 import dev.detsim.runner.jvm.Loaders;
 import dev.detsim.runner.jvm.launch.DaemonDirectory;
@@ -22,7 +23,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The main class of a daemon. It serves builds until one of them rules out another, or until none comes. */
@@ -53,7 +56,6 @@ public final class DaemonMain {
                 List.of(Path.of(System.getProperty("java.home"), "lib", "modules"), Path.of("").toAbsolutePath(),
                         Path.of("/etc/localtime")),
                 ProjectScope::canReload);
-        readers.setProject(classPath.packages());
         ProjectScope.watchProperties(properties::read);
     }
 
@@ -102,8 +104,11 @@ public final class DaemonMain {
         latest = hello;
         long start = System.currentTimeMillis();
         var settings = BuildSettings.apply(hello);
-        var scope = ProjectScope.open(classPath.packages());
+        var packages = Set.copyOf(classPath.packages());
+        readers.setProject(packages);
+        var scope = ProjectScope.open(packages);
         HostMain.serve(server);
+        writeCoverage();
         if (!server.isIdle() || mustEnd(settings.change().or(ProjectScope::obstacle), hello)) {
             return Optional.empty();
         }
@@ -119,7 +124,7 @@ public final class DaemonMain {
         properties.endBuild(classPath.classFiles(), start);
         RewrittenClasses.store();
         scope.close();
-        if (mustEnd(ProjectScope.obstacle(), hello) || mustEnd(leak(scope), hello) || usesTooMuchMemory()) {
+        if (mustEnd(ProjectScope.obstacle(), hello) || mustEnd(leak(scope), hello) || outgrows(isFirst, hello)) {
             return Optional.empty();
         }
         directory.keepOnly(DaemonDirectory.MOST_IDLE);
@@ -142,6 +147,25 @@ public final class DaemonMain {
         Thread.sleep(SETTLING_TIME);
         return closed.isUnloaded() ? Optional.empty()
                 : Optional.of("a library or the JDK kept a reference to the project's classes");
+    }
+
+    /** Appends the build's data to JaCoCo's file, and clears it for the next build. */
+    private static void writeCoverage() {
+        if (ManagementFactory.getRuntimeMXBean().getInputArguments().stream().anyMatch(Jacoco::appendsToFile)) {
+            try {
+                var getter = Class.forName("org.jacoco.agent.rt.RT").getMethod("getAgent");
+                getter.getReturnType().getMethod("dump", boolean.class).invoke(getter.invoke(null), true);
+            } catch (ReflectiveOperationException e) {
+                System.err.println("detsim: warning: JaCoCo has not written the coverage of the simulations: "
+                        + Objects.requireNonNullElse(e.getCause(), e));
+            }
+        }
+    }
+
+    /** Returns whether this JVM is too large to stay. If one build suffices for that, the next daemon would end too. */
+    private static boolean outgrows(boolean isFirst, HostMessage.Hello build) throws IOException {
+        return usesTooMuchMemory() && (!isFirst
+                || mustEnd(Optional.of("the daemon needed more than a twelfth of the machine's memory"), build));
     }
 
     private static boolean usesTooMuchMemory() {

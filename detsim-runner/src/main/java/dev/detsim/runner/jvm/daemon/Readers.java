@@ -3,6 +3,7 @@ package dev.detsim.runner.jvm.daemon;
 import java.lang.StackWalker.StackFrame;
 import java.nio.file.spi.FileTypeDetector;
 import java.util.List;
+import java.util.ResourceBundle;
 import java.util.Set;
 
 /**
@@ -79,6 +80,6 @@ final class Readers {
                 return !FileTypeDetector.class.isAssignableFrom(type); // It keeps the tables of content types.
             }
         }
-        return PASSING.contains(name);
+        return PASSING.contains(name) && !type.getName().startsWith(ResourceBundle.class.getName());
     }
 }

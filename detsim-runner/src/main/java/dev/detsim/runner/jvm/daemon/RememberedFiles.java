@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
 
 /**
- * The files outside the class path that a daemon may remember, each with its version at the first lookup. A file counts even if it did not
+ * The files and resources that a daemon may remember, each with its version at the first lookup. A file counts even if it did not
  * exist. Examples are the JDK's security properties, and the configuration of the logger that the JDK itself uses.
  *
  * <p>{@link Readers} tells from the stack whether the result of a lookup can outlive the build. A file that such code writes, such as a
@@ -25,19 +25,19 @@ final class RememberedFiles {
     private static final List<String> OF_THE_KERNEL = List.of("/proc", "/sys", "/dev");
 
     private final List<String> ignored = new ArrayList<>(OF_THE_KERNEL);
+    private final List<String> classDirectories = new ArrayList<>();
     private final Readers readers;
     private final Map<Path, String> contents = new ConcurrentSkipListMap<>();
     private final Map<Path, String> listings = new ConcurrentSkipListMap<>();
     /** Tells for each written file whether it existed after the last build. */
     private final Map<Path, Boolean> outputs = new ConcurrentSkipListMap<>();
 
-    /** Creates an empty record. {@link ClassPathState} watches the class path. */
+    /** Creates an empty record. {@link ClassPathState} watches the jars and the class files. */
     private RememberedFiles(Readers readers, String classPath) {
         this.readers = readers;
         for (String entry : classPath.split(File.pathSeparator, -1)) {
             var file = new File(entry);
-            ignored.add(file.getAbsolutePath());
-            ignored.add(realPath(file));
+            (file.isDirectory() ? classDirectories : ignored).addAll(List.of(file.getAbsolutePath(), realPath(file)));
         }
     }
 
@@ -84,7 +84,11 @@ final class RememberedFiles {
     }
 
     private boolean isIgnored(String name) {
-        for (String root : ignored) {
+        return isIn(name, ignored) || (name.endsWith(".class") && isIn(name, classDirectories));
+    }
+
+    private static boolean isIn(String name, List<String> roots) {
+        for (String root : roots) {
             if (name.startsWith(root) && (name.length() == root.length() || name.charAt(root.length()) == '/')) {
                 return true;
             }

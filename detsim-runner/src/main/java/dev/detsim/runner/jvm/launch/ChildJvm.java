@@ -32,7 +32,7 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
             "-XX:(SharedArchiveFile|AOTCache)=.*|-Djava\\.security\\.manager.*|--illegal-access.*|-Djdk\\.module\\.main.*");
     /**
      * Arguments with which a JVM serves only one build. An agent may write at exit or keep classes in any state, unless it only offers its
-     * instrumentation to Mockito. The others load the project's classes in ways that a daemon cannot undo.
+     * instrumentation to Mockito, or is JaCoCo's. The others load the project's classes in ways that a daemon cannot undo.
      */
     private static final Pattern OF_ONE_BUILD = Pattern.compile(
             "-javaagent:(?![^=]*(detsim-agent|mockito-core|byte-buddy-agent)[^=/]*\\.jar).*|-agent(lib|path):.*|-Xrun.*"
@@ -86,9 +86,12 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
         return new ChildJvm(untuned, options);
     }
 
-    /** Returns whether its arguments allow it to be a daemon. */
-    boolean canOutliveBuild() {
-        return untuned.stream().noneMatch(OF_ONE_BUILD.asMatchPredicate()) && !HostMain.class.getModule().isNamed();
+    /** Returns the argument that keeps it from being a daemon. Its value is left out, because it can be long or secret. */
+    Optional<String> argumentOfOneBuild() {
+        return untuned.stream()
+                .filter(argument -> OF_ONE_BUILD.matcher(argument).matches() && !Jacoco.appendsToFile(argument))
+                .map(argument -> argument.split("=", 2)[0]).findFirst()
+                .or(() -> HostMain.class.getModule().isNamed() ? Optional.of("--module-path") : Optional.empty());
     }
 
     /** Returns whether the project's Byte Buddy, which Mockito uses, refuses JDK 25 by default. */

@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm.launch;
 
+import dev.detsim.runner.common.plugin.Jacoco;
 import dev.detsim.runner.common.plugin.JvmTuning;
 import dev.detsim.runner.common.plugin.OptionValues;
 import java.io.File;
@@ -51,13 +52,26 @@ public final class Daemons {
 
     /** Connects to a daemon that does the work of a child JVM; empty if this build cannot have one. */
     static Optional<Connection> connect(ChildJvm child, Work work) throws InterruptedException {
-        var directory = areOn(work.options()) && child.canOutliveBuild() ? DaemonDirectory.of(System.getenv())
-                : Optional.<DaemonDirectory>empty();
-        try {
-            return directory.isEmpty() ? Optional.empty() : new Daemons(directory.get(), child, work).connect();
-        } catch (IOException noRoom) {
+        if (!areOn(work.options())) {
             return Optional.empty();
         }
+        var argument = child.argumentOfOneBuild();
+        if (argument.isPresent()) {
+            return refuse("their JVM has the option [" + argument.get() + "]");
+        }
+        var directory = DaemonDirectory.of(System.getenv());
+        try {
+            return directory.isPresent() ? new Daemons(directory.get(), child, work).connect()
+                    : refuse(
+                            "its socket needs a directory with a short path that only you can enter. Set XDG_RUNTIME_DIR to one");
+        } catch (IOException e) {
+            return refuse("it could not be started: " + e.getMessage());
+        }
+    }
+
+    private static Optional<Connection> refuse(String reason) {
+        say("detsim: these tests run without a daemon, because " + reason);
+        return Optional.empty();
     }
 
     /** Returns whether the options and the environment allow a daemon. */
@@ -78,8 +92,7 @@ public final class Daemons {
     private Optional<Connection> connect() throws IOException, InterruptedException {
         var note = DaemonDirectory.readNote(Path.of(hello.noteFile()));
         if (note.isPresent()) {
-            say("detsim: these tests run without a daemon, because in an earlier run " + note.get());
-            return Optional.empty();
+            return refuse("in an earlier run " + note.get());
         }
         String name = key + "-" + DaemonDirectory.digits(child.tuning().hashCode(), 4);
         // One run is too short to need a certain compiler, and skips the race detector.
@@ -98,10 +111,11 @@ public final class Daemons {
 
     private Optional<Connection> start(String name) throws IOException, InterruptedException {
         var log = directory.path().resolve("new-" + ProcessHandle.current().pid());
-        var process = child.launch(DaemonKey.withoutOptionsOfBuild(child.untuned()),
-                List.of(SHRINKS_AT_ONCE, MAIN, work.file(), directory.path().toString(), name),
-                builder -> builder.redirectInput(new File("/dev/null"))
-                        .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
+        var process =
+                child.launch(DaemonKey.withoutOptionsOfBuild(child.untuned()).stream().map(Jacoco::forDaemon).toList(),
+                        List.of(SHRINKS_AT_ONCE, MAIN, work.file(), directory.path().toString(), name),
+                        builder -> builder.redirectInput(new File("/dev/null"))
+                                .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile())));
         Optional<Connection> connection = Optional.empty();
         try {
             Files.move(log, directory.log(process.pid()), StandardCopyOption.REPLACE_EXISTING);

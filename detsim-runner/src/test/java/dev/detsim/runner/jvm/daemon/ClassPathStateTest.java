@@ -22,7 +22,8 @@ class ClassPathStateTest {
     @BeforeEach
     void create(@TempDir Path directory) throws IOException {
         root = directory;
-        for (String file : List.of("shop/Shop.class", "split/Patch.class", "fixed/Engine.class", "shop.properties")) {
+        for (String file : List.of("shop/Shop.class", "split/Patch.class", "fixed/Engine.class", "shop.properties",
+                "META-INF/services/Any")) {
             write("app/out/" + file, "old");
         }
         write("module/target/classes/Any", "");
@@ -49,18 +50,18 @@ class ClassPathStateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"app/out/shop/Shop.class, changed", "app/out/shop/Added.class, new", "app/out/shop.properties, old",
-        "app/out/detsim/report.txt, new"})
-    void theProjectsClassesMayChangeAndItsResourcesMayBeCopiedAgain(String file, String text) throws IOException {
+    @CsvSource({"app/out/shop/Shop.class, changed", "app/out/shop/Added.class, new", "app/out/shop.properties, new",
+        "app/out/detsim-corpus/plan.txt, new", "app/out/META-INF/services/Any, old"})
+    void theProjectsClassesAndResourcesMayChange(String file, String text) throws IOException {
         write(file, text);
 
         assertThat(state.change()).isEmpty();
     }
 
     @ParameterizedTest
-    @CsvSource({"app/out/shop.properties, new, shop.properties", "app/out/added.xml, new, added.xml",
+    @CsvSource({"app/out/META-INF/services/Any, new, Any", "app/out/META-INF/services/Added, new, Added",
         "app/out/split/Patch.class, changed, Patch", "app/out/fixed/Engine.class, changed, Engine",
-        "app/out/fresh/Any.class, new, [fresh]", "app/missing/Any.class, new, missing", "lib/1/lib.jar, new, lib.jar",
+        "app/missing/Any.class, new, missing", "lib/1/lib.jar, new, lib.jar",
         "module/target/module.jar, new, module.jar"})
     void allElseMustStay(String file, String text, String named) throws IOException {
         write(file, text);
@@ -69,8 +70,16 @@ class ClassPathStateTest {
     }
 
     @Test
-    void aDeletedResourceIsAChange() throws IOException {
-        Files.delete(root.resolve("app/out/shop.properties"));
+    void aNewPackageJoinsTheProject() throws IOException {
+        write("app/out/fresh/Any.class", "new");
+
+        assertThat(state.change()).isEmpty();
+        assertThat(state.packages()).contains("fresh");
+    }
+
+    @Test
+    void aDeletedServiceIsAChange() throws IOException {
+        Files.delete(root.resolve("app/out/META-INF/services/Any"));
 
         assertThat(state.change()).isPresent();
     }

@@ -44,10 +44,13 @@ class DaemonKeyTest {
     @ParameterizedTest
     @CsvSource({"-Xmx1g, true", "-javaagent:/a/detsim-agent-1.jar=debug, true",
         "-javaagent:/a/mockito-core-5.jar, true",
-        "-javaagent:/a/jacocoagent.jar=destfile=detsim-agent.jar, false", "-javaagent:/mockito-core/other.jar, false",
+        "-javaagent:/a/tracer.jar=file=detsim-agent.jar, false", "-javaagent:/a/jacocoagent.jar=destfile=a.exec, true",
+        "-javaagent:/a/jacocoagent.jar=append=false, false", "-javaagent:/a/jacocoagent.jar=output=tcpserver, false",
+        "-javaagent:/mockito-core/other.jar, false",
         "-agentpath:/a/profiler.so, false", "--module-path=/a, false", "-Xbootclasspath/a:/a.jar, false"})
     void someOptionsRuleOutADaemon(String option, boolean isPossible) {
-        assertThat(new ChildJvm(List.of("java", option), List.of()).canOutliveBuild()).isEqualTo(isPossible);
+        assertThat(new ChildJvm(List.of("java", option), List.of()).argumentOfOneBuild().isEmpty())
+                .isEqualTo(isPossible);
     }
 
     @ParameterizedTest

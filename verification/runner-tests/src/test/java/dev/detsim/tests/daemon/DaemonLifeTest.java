@@ -8,7 +8,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jacoco.agent.rt.RT;
+import org.jacoco.core.data.ExecutionData;
+import org.jacoco.core.tools.ExecFileLoader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -89,16 +94,40 @@ class DaemonLifeTest {
     }
 
     @Test
-    void thereIsNoneWithoutAPrivateDirectoryOrWithAnAgentThatWritesAtExit() throws Exception {
-        var coverage = project.root.resolve("jacoco.exec");
+    void eachBuildOfADaemonHasTheCoverageOfAFreshJvm() throws Exception {
         String jacoco = RT.class.getProtectionDomain().getCodeSource().getLocation().getPath();
-        assertThat(project.build("-javaagent:" + jacoco + "=destfile=" + coverage, "greets").output()).contains(PASSED)
-                .doesNotContain("daemon");
-        assertThat(new String(Files.readAllBytes(coverage), UTF_8)).contains("shop/Shop");
+        project.options.put("jacoco", "-javaagent:" + jacoco + "=destfile=jacoco.exec");
+        project.buildInCi("greets");
+        var fresh = takeCoverage();
+
+        assertThat(project.build("greets", "waits").output()).contains("started the daemon");
+        assertThat(takeCoverage()).containsOnlyKeys(fresh.keySet()).isNotEqualTo(fresh);
+        var warm = project.build("greets");
+        assertThat(warm.isWarm()).as(warm.output()).isTrue();
+        assertThat(takeCoverage()).containsKey("shop/Shop").isEqualTo(fresh);
+
+        project.close();
+        assertThat(project.root.resolve("jacoco.exec")).doesNotExist();
+    }
+
+    /** Returns the probes of the project's classes, and deletes their file. */
+    private Map<String, String> takeCoverage() throws IOException {
+        var file = project.root.resolve("jacoco.exec");
+        var loader = new ExecFileLoader();
+        loader.load(file.toFile());
+        Files.delete(file);
+        return loader.getExecutionDataStore().getContents().stream().filter(data -> data.getName().startsWith("shop/"))
+                .collect(Collectors.toMap(ExecutionData::getName, data -> Arrays.toString(data.getProbes())));
+    }
+
+    @Test
+    void aBuildWithoutADaemonSaysWhy() throws Exception {
+        assertThat(project.build("-Xbootclasspath/a:more", "greets").output()).contains(PASSED)
+                .containsOnlyOnce("without a daemon, because their JVM has the option [-Xbootclasspath/a:more]");
 
         Files.setPosixFilePermissions(Files.createDirectories(project.root.resolve("detsim")),
                 PosixFilePermissions.fromString("rwxr-xr-x"));
-        assertThat(project.build("greets").output()).contains(PASSED).doesNotContain("daemon");
+        assertThat(project.build("greets").output()).contains(PASSED).containsOnlyOnce("only you can enter");
         assertThat(project.daemonFiles()).isEmpty();
     }
 }

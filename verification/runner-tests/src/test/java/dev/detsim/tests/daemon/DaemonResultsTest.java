@@ -52,7 +52,7 @@ class DaemonResultsTest {
                 new Change("a file", true, shop -> shop.write("stock.txt", "2")),
                 new Change("an option", true, shop -> shop.options.put("base", "-Ddetsim.base=40")),
                 new Change("an option's variable", true, shop -> shop.environment.put("DETSIM_DELAYS", "none")),
-                new Change("a resource", false, shop -> shop.write("target/classes/prices.txt", "2")),
+                new Change("a resource", true, shop -> shop.write("target/classes/prices.txt", "2")),
                 new Change("a library", false, shop -> shop.edit("Library.java", "return 1", "return 2")),
                 new Change("a property", false, shop -> shop.options.put("name", "-Dshop.name=corner")));
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +19,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("slow")
 class DaemonStateTest {
     private static final String NOTE = "lib.Library$Long.count";
+    private static final String PLAN = """
+            format 9
+            test shop.ShopTest.readsResources
+            seed 7
+            """;
 
     private ShopProject project;
 
@@ -57,6 +63,32 @@ class DaemonStateTest {
 
         project.write(".mime.types", "text/shop shop");
         assertThat(project.build("readsFiles").output()).contains(".mime.types] has changed", "NEW, text/shop,");
+    }
+
+    @Test
+    void aResourceThatALibraryRemembersStartsANewDaemonButOthersAndPlansDoNot() throws Exception {
+        project.write("target/classes/banner.txt", "open");
+        project.write("target/classes/texts.properties", "sale=none");
+        assertThat(project.build("readsResources").output()).contains("observed [open, none,");
+
+        project.write("target/classes/texts.properties", "sale=tea");
+        project.write("src/test/resources/detsim-corpus/sale.txt", PLAN);
+        project.write("target/classes/detsim-corpus/sale.txt", PLAN);
+        assertThat(project.build("readsResources").output()).contains("running in the daemon", "[open, tea,",
+                "ran 1 plan from the corpus");
+
+        project.write("target/classes/banner.txt", "closed");
+        assertThat(project.build("readsResources").output()).contains("banner.txt] has changed", "[closed, tea,");
+    }
+
+    @Test
+    void theClassesOfANewPackageAreLoadedAnewForEachBuild() throws Exception {
+        assertThat(project.build("usesANewPackage").output()).contains("ClassNotFoundException");
+        for (String name : List.of("first", "second")) {
+            project.add("Till.java",
+                    "package shop.till; public class Till { public String toString() { return \"" + name + "\"; } }");
+            assertThat(project.build("usesANewPackage").output()).contains("running in the daemon", "observed " + name);
+        }
     }
 
     @Test

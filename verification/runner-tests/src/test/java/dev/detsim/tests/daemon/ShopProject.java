@@ -96,6 +96,12 @@ final class ShopProject implements AutoCloseable {
         }
     }
 
+    /** Writes and compiles a further source file of the project. */
+    void add(String file, String text) throws IOException {
+        write(file, text);
+        javac("target/classes", List.of(file));
+    }
+
     private void compileLibrary() throws IOException {
         javac("library", LIBRARY);
         Files.createDirectories(root.resolve("repository/lib"));
