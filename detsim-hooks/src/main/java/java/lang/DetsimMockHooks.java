@@ -1,13 +1,18 @@
 package java.lang;
 
-import java.util.function.Consumer;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import jdk.internal.misc.Unsafe;
 
 /** The hooks of Mockito, whose classes of mocks are made once in a JVM. */
 public final class DetsimMockHooks {
     private static final int ACCESSES_PER_CALL = 1_000;
-    /** Registers a class file transformer that runs after detsim's own. Set by the agent. */
-    public static volatile Consumer<Object> lateTransformers;
+    /** The names of the mock classes that this build has asked for; guarded by itself. */
+    private static final Set<String> NAMES = new HashSet<>();
+    /** Takes Mockito's instrumentation, and registers a class file transformer that runs after detsim's own. Set by the agent. */
+    public static volatile BiConsumer<Object, Object> lateTransformers;
+    private static volatile boolean hasTransformer;
 
     private DetsimMockHooks() {
     }
@@ -25,8 +30,12 @@ public final class DetsimMockHooks {
      * would insert scheduling points there, and every later run that uses the class would change.
      */
     public static void addTransformer(Object instrumentation, Object transformer, boolean canRetransform) {
-        DetsimProject.retire("Mockito changed classes");
-        lateTransformers.accept(transformer);
+        if (hasTransformer) {
+            // A daemon resets the table of mock makers, so each build would add one more transformer.
+            DetsimProject.retire("Mockito created a second inline mock maker");
+        }
+        hasTransformer = true;
+        lateTransformers.accept(instrumentation, transformer);
     }
 
     /**
@@ -58,6 +67,27 @@ public final class DetsimMockHooks {
 
     /** The name of a class of mocks: the third part, which is drawn at random, becomes a number. */
     public static String name(String format, Object[] parts) {
-        return String.format(format, parts[0], parts[1], DetsimNameHooks.next("mock " + parts[0]));
+        for (int number = 0;; number++) {
+            String name = String.format(format, parts[0], parts[1], number);
+            if (DetsimProject.SYSTEM.findLoadedClass(name) == null) {
+                synchronized (NAMES) {
+                    if (NAMES.add(name)) {
+                        return name;
+                    }
+                }
+            }
+        }
+    }
+
+    /** Returns whether a class is the mock class of a type, or one of its auxiliary classes. No two of them get the same name. */
+    static boolean isMockClass(String name) {
+        return name.contains("$MockitoMock$");
+    }
+
+    /** Frees the names of the mock classes that end with a daemon's build. */
+    static void endBuild() {
+        synchronized (NAMES) {
+            NAMES.clear();
+        }
     }
 }

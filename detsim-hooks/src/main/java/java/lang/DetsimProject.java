@@ -143,6 +143,7 @@ public final class DetsimProject {
         holders = null;
         DetsimHolderTable.OUTSIDE.clear();
         DetsimParts.clear();
+        DetsimMockHooks.endBuild();
         // A package remembers its annotations.
         ((Map<?, ?>) Unsafe.getUnsafe().getReference(SYSTEM, DetsimMembers.offset("java.lang.ClassLoader", "packages")))
                 .keySet().removeAll(packages);

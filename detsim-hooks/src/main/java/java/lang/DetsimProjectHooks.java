@@ -67,10 +67,11 @@ public final class DetsimProjectHooks {
         return definer == loader ? null : unsafe.defineClass(name, bytes, from, length, definer, domain);
     }
 
-    /** A class that is generated into a library's package stays, and a later build could not define it differently. */
+    /** A class that is generated into a library's package stays, and a later build could not define it differently. Mockito reuses its own. */
     static ClassLoader definerOfGenerated(ClassLoader loader, @Nullable String name) {
         ClassLoader definer = DetsimProject.definer(loader, name);
-        if (DetsimProject.loader != null && definer == DetsimProject.SYSTEM) {
+        if (DetsimProject.loader != null && definer == DetsimProject.SYSTEM
+                && (name == null || !DetsimMockHooks.isMockClass(name))) {
             DetsimProject
                     .retire("a class was generated outside of the project's packages: ".concat(String.valueOf(name)));
         }

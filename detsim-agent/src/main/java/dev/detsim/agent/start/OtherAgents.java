@@ -6,6 +6,7 @@ import java.lang.instrument.IllegalClassFormatException;
 import java.security.ProtectionDomain;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import jdk.internal.misc.Unsafe;
 import org.jspecify.annotations.Nullable;
 import sun.instrument.InstrumentationImpl;
 import sun.instrument.TransformerManager;
@@ -28,6 +29,9 @@ final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer
 
     private final ClassFileTransformer own;
     private final List<TransformerManager> later = new CopyOnWriteArrayList<>();
+    /** The managers of the agents that have started after detsim's, except the one that has only given Mockito its instrumentation. */
+    private final List<Object> attached = new CopyOnWriteArrayList<>();
+    private volatile @Nullable Object ofMockito;
     private volatile boolean hasStarted;
 
     private OtherAgents(ClassFileTransformer own) {
@@ -53,10 +57,25 @@ final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer
         ((OtherAgents) DetsimAgentHooks.agents).hasStarted = true;
     }
 
+    /** Takes the instrumentation that Mockito uses. Its agent has changed no class as long as it has no transformer of its own. */
+    static void isUsedByMockito(Object instrumentation) {
+        var agents = (OtherAgents) DetsimAgentHooks.agents;
+        Object manager = Unsafe.getUnsafe().getReference(instrumentation,
+                Unsafe.getUnsafe().objectFieldOffset(InstrumentationImpl.class, "mTransformerManager"));
+        if (agents.attached.remove(manager)) {
+            agents.ofMockito = manager;
+        }
+    }
+
+    /** Returns whether an agent that has started after detsim's may have changed classes. */
+    static boolean areAttached() {
+        return !((OtherAgents) DetsimAgentHooks.agents).attached.isEmpty();
+    }
+
     @Override
     public void created(Object manager, boolean canRetransform) {
         if (hasStarted) {
-            DetsimProject.retire("another Java agent was attached");
+            attached.add(manager);
         }
         if (hasStarted && canRetransform) {
             later.add((TransformerManager) manager);
@@ -66,6 +85,10 @@ final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer
     @Override
     public byte @Nullable [] transform(Object manager, Module module, ClassLoader loader, String name,
             Class<?> redefined, ProtectionDomain domain, byte[] classFile) {
+        if (manager.equals(ofMockito)) {
+            ofMockito = null;
+            attached.add(manager);
+        }
         return later.contains(manager) ? null
                 : ((TransformerManager) manager).transform(module, loader, name, redefined, domain, classFile);
     }

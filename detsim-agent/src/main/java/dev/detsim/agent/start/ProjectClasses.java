@@ -140,6 +140,9 @@ final class ProjectClasses implements DetsimProject.Agent {
         if (!statics.forget(this::isOfProject)) {
             DetsimProject.retire("a library referred to a class of the project");
         }
+        if (OtherAgents.areAttached()) {
+            DetsimProject.retire("another Java agent was attached");
+        }
         DetsimClasses.buggifyPlaces.clear();
         DetsimClasses.assertions.clear();
         DetsimProject.awaitUses(Objects.requireNonNull(notes).endBuild());

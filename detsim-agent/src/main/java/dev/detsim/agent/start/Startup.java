@@ -179,7 +179,10 @@ public final class Startup {
         };
         last.addTransformer(idle, true);
         last.removeTransformer(idle);
-        DetsimMockHooks.lateTransformers = transformer -> last.addTransformer((ClassFileTransformer) transformer, true);
+        DetsimMockHooks.lateTransformers = (instrumentation, transformer) -> {
+            OtherAgents.isUsedByMockito(instrumentation);
+            last.addTransformer((ClassFileTransformer) transformer, true);
+        };
     }
 
     /**

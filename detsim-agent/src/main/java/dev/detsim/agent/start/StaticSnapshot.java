@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class StaticSnapshot {
     private static final Unsafe U = Unsafe.getUnsafe();
+    /** Mockito's record of the classes that it has generated or changed. Those of libraries outlive a build, so the record must too. */
+    private static final String MOCK_CLASSES = "org.mockito.internal.creation.bytebuddy.TypeCachingBytecodeGenerator";
 
     private final Predicate<Class<?>> isShared;
     private final List<Runnable> writes = new ArrayList<>();
@@ -107,7 +109,7 @@ final class StaticSnapshot {
             case "java.util", "java.util.concurrent" -> !hasThreads(type.getNestHost());
             case "java.util.concurrent.atomic" -> true;
             case "java.lang" -> Appendable.class.isAssignableFrom(type);
-            default -> isShared.test(type);
+            default -> isShared.test(type) && !type.getName().equals(MOCK_CLASSES);
         };
     }
 

@@ -10,7 +10,7 @@
  * {@link RememberedProperties} must not change either.
  * <li>After a build, it drops the project's classes, and resets detsim's own state and the static fields of shared libraries such as JUnit.
  * The static fields of other libraries belong to simulated processes anyway.
- * <li>It ends if a build has left anything else. {@link dev.detsim.core.run.ProjectScope} knows the usual causes, such as mocks and native
+ * <li>It ends if a build has left anything else. {@link dev.detsim.core.run.ProjectScope} knows the usual causes, such as escapes and native
  * libraries, and the garbage collector shows whether anything still refers to the project.
  * </ol>
  */
