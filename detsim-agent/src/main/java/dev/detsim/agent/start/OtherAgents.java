@@ -67,7 +67,12 @@ final class OtherAgents implements DetsimAgentHooks.Agents, ClassFileTransformer
         }
     }
 
-    /** Returns whether an agent that has started after detsim's may have changed classes. */
+    /** Forgets the agents of the command line. A JVM becomes a daemon only if they allow it. */
+    static void daemonHasStarted() {
+        ((OtherAgents) DetsimAgentHooks.agents).attached.clear();
+    }
+
+    /** Returns whether an agent that was attached to a daemon may have changed classes. */
     static boolean areAttached() {
         return !((OtherAgents) DetsimAgentHooks.agents).attached.isEmpty();
     }

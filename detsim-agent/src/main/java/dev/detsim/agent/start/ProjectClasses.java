@@ -44,6 +44,7 @@ final class ProjectClasses implements DetsimProject.Agent {
     public void begin(Set<String> own) {
         packages = Set.copyOf(own);
         if (shared == null) {
+            OtherAgents.daemonHasStarted();
             notes = new LibraryNotes(DetsimClasses.gaps);
             shared = new SharedStatics(this::isSharedLibrary);
         }

@@ -75,7 +75,8 @@ class MocksInADaemonTest {
 
     /** With the race detector, the measured length of a build would decide which daemon the next one gets. */
     private String build(boolean isCi, String option, List<String> tests) throws Exception {
-        return AnotherJvm.of(Sample.class.getName(), tests).options("-Ddetsim.date=2028-02-29", "-Ddetsim.races=off", option)
+        return AnotherJvm.of(Sample.class.getName(), tests)
+                .options("-Ddetsim.date=2028-02-29", "-Ddetsim.races=off", option)
                 .environment(Map.of("CI", String.valueOf(isCi), "XDG_RUNTIME_DIR", directory.toString())).run()
                 .output();
     }
@@ -99,7 +100,8 @@ class MocksInADaemonTest {
 
         public static void main(String[] tests) {
             LauncherFactory.create().execute(LauncherDiscoveryRequestBuilder.request()
-                    .selectors(Stream.of(tests).map(test -> DiscoverySelectors.selectMethod(Sample.class, test)).toList())
+                    .selectors(
+                            Stream.of(tests).map(test -> DiscoverySelectors.selectMethod(Sample.class, test)).toList())
                     .build());
         }
 

@@ -3,6 +3,7 @@ package dev.detsim.tests.daemon;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.tests.jvm.AnotherJvm;
 import dev.detsim.tests.jvm.DaemonProcesses;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,6 +97,9 @@ class DaemonLifeTest {
     @Test
     void eachBuildOfADaemonHasTheCoverageOfAFreshJvm() throws Exception {
         String jacoco = RT.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+        // The plugins put detsim's agent first.
+        project.options.put("agent", AnotherJvm.detsimAgent());
+        project.options.put("plugin", "-Ddev.detsim.launch.added=agent");
         project.options.put("jacoco", "-javaagent:" + jacoco + "=destfile=jacoco.exec");
         project.buildInCi("greets");
         var fresh = takeCoverage();
