@@ -1,6 +1,7 @@
 package dev.detsim.runner.jvm.launch;
 
 import dev.detsim.agent.DetsimAgent;
+import dev.detsim.runner.common.plugin.DaemonRules;
 import dev.detsim.runner.common.plugin.Jacoco;
 import dev.detsim.runner.common.plugin.JvmTuning;
 import java.io.File;
@@ -30,13 +31,6 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
     /** Arguments that belong to one JDK build, or that JDK 25 rejects. */
     private static final Pattern OF_THIS_JDK = Pattern.compile(
             "-XX:(SharedArchiveFile|AOTCache)=.*|-Djava\\.security\\.manager.*|--illegal-access.*|-Djdk\\.module\\.main.*");
-    /**
-     * Arguments with which a JVM serves only one build. An agent may write at exit or keep classes in any state, unless it only offers its
-     * instrumentation to Mockito, or is JaCoCo's. The others load the project's classes in ways that a daemon cannot undo.
-     */
-    private static final Pattern OF_ONE_BUILD = Pattern.compile(
-            "-javaagent:(?![^=]*(detsim-agent|mockito-core|byte-buddy-agent)[^=/]*\\.jar).*|-agent(lib|path):.*|-Xrun.*"
-                    + "|--(module-path|patch-module|upgrade-module-path).*|-Xbootclasspath.*|-Djava\\.system\\.class\\.loader=.*");
     /** The test JVM of a build tool can outlive a build that was killed, and the child must not. */
     private static final Optional<ProcessHandle> BUILD = build();
 
@@ -88,8 +82,7 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
 
     /** Returns the argument that keeps it from being a daemon. Its value is left out, because it can be long or secret. */
     Optional<String> argumentOfOneBuild() {
-        return untuned.stream()
-                .filter(argument -> OF_ONE_BUILD.matcher(argument).matches() && !Jacoco.appendsToFile(argument))
+        return untuned.stream().filter(argument -> !DaemonRules.allows(argument))
                 .map(argument -> argument.split("=", 2)[0]).findFirst()
                 .or(() -> HostMain.class.getModule().isNamed() ? Optional.of("--module-path") : Optional.empty());
     }

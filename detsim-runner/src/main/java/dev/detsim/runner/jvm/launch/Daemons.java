@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm.launch;
 
+import dev.detsim.runner.common.plugin.DaemonRules;
 import dev.detsim.runner.common.plugin.Jacoco;
 import dev.detsim.runner.common.plugin.JvmTuning;
 import dev.detsim.runner.common.plugin.OptionValues;
@@ -19,8 +20,7 @@ import java.util.concurrent.TimeUnit;
  * own, which also reports any error in the JVM's options.
  */
 public final class Daemons {
-    /** The option that turns daemons off or stops them. */
-    static final String OPTION = "detsim.daemon";
+    private static final String OPTION = DaemonRules.OPTION;
     /** The time after which an idle daemon ends. */
     public static final Duration IDLE_TIME = Duration.ofMinutes(10);
     /** A daemon that does not answer in this time has been suspended. */
@@ -76,7 +76,7 @@ public final class Daemons {
 
     /** Returns whether the options and the environment allow a daemon. */
     static boolean areOn(OptionValues options) {
-        return !ContinuousIntegration.isOn(System.getenv()) && (options.get(OPTION).isEmpty() || options.isOn(OPTION));
+        return DaemonRules.areOn(options, System.getenv());
     }
 
     /** Ends the user's idle daemons if the options ask for that. */

@@ -3,6 +3,7 @@ package dev.detsim.runner.jvm.launch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.core.process.Settings;
+import dev.detsim.runner.common.plugin.ContinuousIntegration;
 import dev.detsim.runner.search.shard.Scheduler;
 import java.util.List;
 import java.util.Map;

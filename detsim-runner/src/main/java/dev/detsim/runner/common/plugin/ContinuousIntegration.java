@@ -1,4 +1,4 @@
-package dev.detsim.runner.jvm.launch;
+package dev.detsim.runner.common.plugin;
 
 import dev.detsim.agent.option.OptionLookup;
 import java.util.List;
