@@ -15,6 +15,8 @@ final class Agents {
     private static final String AGENT = "dev.detsim.agent.DetsimAgent";
     /** The JVM's name for the loader of its class path. */
     private static final String CLASS_PATH = "app";
+    /** The system property that the build plugins set. */
+    private static final String PLUGIN = "dev.detsim.launch.added";
     private static volatile boolean present;
 
     private Agents() {
@@ -55,6 +57,11 @@ final class Agents {
 
     private static void come() {
         if (!wake()) {
+            if (System.getProperty(PLUGIN) != null) {
+                // A late agent could miss bugs that the same build finds in CI.
+                throw new IllegalStateException("the build plugin has started this JVM without the detsim agent, because"
+                        + " it expected all simulations to run in a daemon: add -Ddetsim.daemon=off");
+            }
             File jar = jar();
             System.err.println("detsim: this JVM was started without -javaagent, attaching " + jar.getName());
             attach(jar);

@@ -3,6 +3,7 @@ package dev.detsim.gradle;
 import dev.detsim.agent.option.OptionLookup;
 import dev.detsim.runner.common.plugin.JvmTuning;
 import dev.detsim.runner.common.plugin.OptionValues;
+import dev.detsim.runner.common.plugin.RelayJvm;
 import dev.detsim.runner.common.plugin.Shell;
 import dev.detsim.runner.common.plugin.UserProperties;
 import dev.detsim.runner.common.plugin.WorkLength;
@@ -106,10 +107,6 @@ final class Launch implements Action<Task> {
     private void start(Test test, File agent) {
         boolean hasOwnAgent =
                 test.getAllJvmArgs().stream().anyMatch(each -> each.matches("-javaagent:.*detsim-agent.*"));
-        // On an older JDK, the engine starts a child JVM with the agent.
-        if (test.getJavaLauncher().get().getMetadata().getLanguageVersion().canCompileOrRun(DetsimPlugin.JDK)) {
-            test.jvmArgs("-javaagent:" + agent);
-        }
         var tuning = tuning(test);
         test.jvmArgs(tuning);
         if (!hasOwnAgent) {
@@ -132,6 +129,21 @@ final class Launch implements Action<Task> {
             environment.put("DETSIM_ALL", "true");
         }
         test.setEnvironment(environment);
+        // On an older JDK, the engine starts a child JVM with the agent.
+        if (test.getJavaLauncher().get().getMetadata().getLanguageVersion().canCompileOrRun(DetsimPlugin.JDK)
+                && (hasOwnAgent || !onlyRelays(test))) {
+            test.jvmArgs("-javaagent:" + agent);
+        }
+    }
+
+    /** If only a file asks for plain tests in simulations, the agent of the test JVM decides whether their processes share loggers. */
+    private static boolean onlyRelays(Test test) {
+        var options = new Options(test);
+        var classPath = test.getClasspath().getFiles();
+        var values = options.values(classPath);
+        return values.simulatesPlainTests() == options.values(List.of()).simulatesPlainTests()
+                && RelayJvm.suffices(test.getAllJvmArgs(), OptionValues.texts(test.getEnvironment()), values,
+                        classPath.stream().map(File::toPath).toList());
     }
 
     /** Returns the values of the build file, in which the user's options replace those of any spelling. */

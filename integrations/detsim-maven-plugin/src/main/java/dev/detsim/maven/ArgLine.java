@@ -38,7 +38,16 @@ final class ArgLine {
                 project.getProperty(found.group(1), user.getProperty(found.group(1), ""))));
         var spared =
                 AGENT.matcher(late).replaceAll(found -> Matcher.quoteReplacement(Jacoco.withExclusions(found.group())));
-        return spared.contains("detsim-agent") ? spared : ("\"-javaagent:" + agent + "\" " + spared).strip();
+        return spared.contains("detsim-agent") ? spared : (option(agent) + " " + spared).strip();
+    }
+
+    /** Removes the agent that {@link #of} has added. */
+    static String withoutAgent(String agent, String options) {
+        return options.replace(option(agent), "").strip();
+    }
+
+    private static String option(String agent) {
+        return "\"-javaagent:" + agent + "\"";
     }
 
     /** Returns the jars of the JaCoCo agents that these options start, each with its version. */
@@ -74,7 +83,7 @@ final class ArgLine {
     }
 
     /** Splits options as Surefire does. */
-    private static Stream<String> split(String options) {
+    static Stream<String> split(String options) {
         try {
             return Stream.of(CommandLineUtils.translateCommandline(options.replaceAll("\\s", " ")));
         } catch (Exception e) {

@@ -283,6 +283,11 @@ abstract class WorldsMojo extends AbstractMojo {
             properties.put(PluginDaemon.ADDED,
                     PluginDaemon.AGENT + " "
                             + argLine.substring(0, argLine.length() - upgrade.argLine().strip().length()));
+            var relayed = ArgLine.withoutAgent(agent(), argLine);
+            if (new RelayCheck(runner, project, given, expressions).suffices(relayed, session.getUserProperties(),
+                    environment)) {
+                argLine = relayed;
+            }
         }
         work.ifPresent(length -> properties.put(WorkLength.PROPERTY, length.file()));
         var configuration = runner.only(session.getUserProperties().getProperty("test"),

@@ -1,5 +1,7 @@
 package dev.detsim.runner.jvm.launch;
 
+import dev.detsim.agent.DetsimAgent;
+import dev.detsim.runner.common.plugin.RelayJvm;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -7,19 +9,25 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The daemon of a test JVM to which a build plugin has given the agent. Without a daemon, such a JVM simulates by itself. All of its test runs
- * make the same choice and share one connection, because they write to the same result files.
+ * The daemon of a test JVM that a build plugin has started. Without a daemon, that JVM simulates by itself if the plugin has given it the
+ * agent, and in a child JVM if it is a {@link RelayJvm}. All of its test runs make the same choice and share one connection, because they write
+ * to the same result files.
  */
 public final class PluginDaemon {
     /** The system property by which a plugin lists the options that it has added to the JVM, separated by spaces. It starts with {@link #AGENT}. */
     public static final String ADDED = "dev.detsim.launch.added";
-    /** Stands for the agent in that list. */
+    /** Stands for the agent in that list, even if only the daemon gets it. */
     public static final String AGENT = "agent";
 
     private static boolean isDecided;
     private static @Nullable Connection connection;
 
     private PluginDaemon() {
+    }
+
+    /** Returns whether a plugin has left the agent out of this JVM, although its JDK could run simulations. */
+    static boolean isRelay() {
+        return System.getProperty(ADDED) != null && !DetsimAgent.isOnCommandLine() && TestHosts.isJdkSupported();
     }
 
     /** Opens a host in the daemon; empty if the tests have to run in this JVM. */
@@ -30,6 +38,10 @@ public final class PluginDaemon {
             connection = System.getProperty(ADDED) == null || TestHosts.isDebugged() ? null : connect(test, work.get());
         }
         // A test that runs without simulation may start a test run of its own while the daemon waits for it.
+        if (connection != null && connection.isBusy() && isRelay()) {
+            return Optional.of(new RemoteHost(() -> child(test, work.get()).start(""), Connection::close, hostClass,
+                    parameters));
+        }
         return Optional.ofNullable(connection).filter(shared -> !shared.isBusy())
                 .map(first -> new RemoteHost(() -> current(test, work), kept -> {
                 }, hostClass, parameters));
@@ -44,7 +56,8 @@ public final class PluginDaemon {
     }
 
     private static @Nullable Connection connect(Class<?> test, Work work) throws Exception {
-        return Daemons.areOn(work.options()) ? Daemons.connect(child(test, work), work).orElse(null) : null;
+        var daemon = Daemons.areOn(work.options()) ? Daemons.connect(child(test, work), work).orElse(null) : null;
+        return daemon == null && isRelay() ? child(test, work).start(work.file()) : daemon;
     }
 
     private static ChildJvm child(Class<?> test, Work work) throws Exception {

@@ -43,7 +43,8 @@ public final class TestHosts {
         var jdk = option.map(home -> JdkFinder.named(OPTION, home))
                 .orElseGet(() -> isJdkSupported() ? own : finder.find(javaVersion(test)));
         boolean isOwn = isJdkSupported() && Files.isSameFile(jdk, own);
-        if (isOwn && (DetsimAgent.isOnCommandLine() || isDebugged() && !SeparateLoader.isPossible(test))) {
+        if (isOwn && (DetsimAgent.isOnCommandLine() || PluginDaemon.isRelay()
+                || isDebugged() && !SeparateLoader.isPossible(test))) {
             var daemon = PluginDaemon.open(hostClass, parameters, test, () -> Work.ofSimulations(selected, parameters));
             return daemon.isPresent() ? daemon.get() : TestHost.create(hostClass, parameters);
         }

@@ -103,7 +103,7 @@ class DaemonResultsTest {
         assertThat(second.output()).contains("run without a daemon", reason, test + "() SUCCESSFUL");
     }
 
-    /** The plugins give the test JVM the agent. The tests without simulation must run there, and all others in one daemon. */
+    /** The tests without simulation must run in the test JVM of a plugin, and all others in one daemon. */
     @Test
     void plainTestsOfAPluginHaveTheSameEvents() throws Exception {
         project.options.put("agent", AnotherJvm.detsimAgent());
@@ -122,6 +122,27 @@ class DaemonResultsTest {
 
         assertThat(second.isWarm()).as(second.output()).isTrue();
         assertThat(second.output()).contains("greets(TestReporter) FAILED", "but was: <bye>");
-        assertThat(second.results()).isEqualTo(project.buildInCi(tests).results());
+        var expected = project.buildInCi(tests).results();
+        assertThat(second.results()).isEqualTo(expected);
+
+        // A plugin that expects a daemon leaves the agent out. If there is no daemon after all, a child JVM takes its place.
+        project.options.remove("agent");
+        for (String daemon : List.of("on", "off")) {
+            project.options.put("daemon", "-Ddetsim.daemon=" + daemon);
+            var relayed = project.build(tests);
+
+            assertThat(relayed.results()).as(relayed.output()).isEqualTo(expected);
+            assertThat(relayed.daemonId().isPresent()).isEqualTo(daemon.equals("on"));
+        }
+    }
+
+    /** A late agent could miss bugs. A plugin leaves the agent out only if it sees no such call. */
+    @Test
+    void aJvmThatOnlyRelaysRefusesToSimulate() throws Exception {
+        project.options.put("plugin", "-Ddev.detsim.launch.added=agent");
+        project.edit("PlainTest.java", "assertEquals\\(true, Main.isTestJvm\\)", "dev.detsim.Simulator.seed(1).run(sim -> {})");
+
+        assertThat(project.build("PlainTest$Unselected").output())
+                .contains("runsPlainly() FAILED", "add -Ddetsim.daemon=off").doesNotContain("attaching");
     }
 }
