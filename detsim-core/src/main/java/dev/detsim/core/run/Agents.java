@@ -59,8 +59,9 @@ final class Agents {
         if (!wake()) {
             if (System.getProperty(PLUGIN) != null) {
                 // A late agent could miss bugs that the same build finds in CI.
-                throw new IllegalStateException("the build plugin has started this JVM without the detsim agent, because"
-                        + " it expected all simulations to run in a daemon: add -Ddetsim.daemon=off");
+                throw new IllegalStateException(
+                        "the build plugin has started this JVM without the detsim agent, because"
+                                + " it expected all simulations to run in a daemon: add -Ddetsim.daemon=off");
             }
             File jar = jar();
             System.err.println("detsim: this JVM was started without -javaagent, attaching " + jar.getName());

@@ -10,6 +10,7 @@ import dev.detsim.junit.entry.SuiteEntry;
 import dev.detsim.junit.host.ReplayMain;
 import dev.detsim.runner.finding.Refusal;
 import dev.detsim.runner.finding.TestOutcome;
+import dev.detsim.runner.jvm.launch.BareAgent;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.output.table.RowsFile;
@@ -41,7 +42,7 @@ import org.junit.platform.launcher.LauncherDiscoveryRequest;
 /**
  * The plain tests of one request, and the runner that all of their engines share.
  *
- * <p>Build tools discover each class by itself before they run any, so nothing is printed, chosen or started before the first engine runs.
+ * <p>Build tools discover each class by itself before they run any, so the runner starts only with the first engine.
  */
 public final class Suites implements SuiteEntry.Found {
     static final Defaults DEFAULTS = Defaults.ofPlainTest(10, 1, RaceRules.NOTICE);
@@ -89,6 +90,7 @@ public final class Suites implements SuiteEntry.Found {
             OwnLoggers.begin();
             launcher = Optional.of(new LauncherEngines(
                     engine -> engine instanceof DetsimEngine ? engine : new SimulatedEngine(engine, this)));
+            BareAgent.startDiscovery(settings(), settings.output().progress());
         }
     }
 
@@ -115,11 +117,13 @@ public final class Suites implements SuiteEntry.Found {
     @Override
     public void filtered() {
         launcher.ifPresent(LauncherEngines::close);
+        BareAgent.endDiscovery();
     }
 
     /** Returns the run of an engine. The first call plans those of all engines, because they share the time budget. */
     synchronized EngineRun runOf(TestDescriptor root) {
         if (runs.isEmpty()) {
+            BareAgent.startTests();
             engines.forEach((tree, engine) -> {
                 hasTests |= !tree.getChildren().isEmpty();
                 tree.getChildren().forEach(top -> top.getTags().forEach(tag -> tags.add(tag.getName())));

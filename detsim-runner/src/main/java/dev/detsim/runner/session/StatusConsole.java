@@ -1,11 +1,14 @@
 package dev.detsim.runner.session;
 
 import dev.detsim.runner.common.plugin.Heartbeat;
+import dev.detsim.runner.jvm.launch.BareAgent;
+import dev.detsim.runner.jvm.launch.GradleWorker;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,8 @@ final class StatusConsole extends PrintStream {
     private final Runnable onLine;
     private final Set<String> warnings = new HashSet<>();
     private final Optional<Heartbeat> heartbeat;
+    /** Without detsim's plugin, Gradle hides the target by default. Its console then gets the status in each period. */
+    private final Optional<Heartbeat> forGradle;
     private volatile @Nullable Supplier<String> activity;
     private volatile boolean dropsRepeats;
 
@@ -33,11 +38,14 @@ final class StatusConsole extends PrintStream {
         this.target = target;
         this.onLine = onLine;
         heartbeat = Optional.of(period).filter(Duration::isPositive)
-                .map(own -> new Heartbeat(own.plus(own.dividedBy(8)), _ -> printStatus()));
+                .map(own -> new Heartbeat(own.plus(own.dividedBy(8)), _ -> printStatus(this::println)));
+        forGradle =
+                Optional.of(period).filter(own -> own.isPositive() && GradleWorker.isThisJvm() && BareAgent.isInUse())
+                        .map(own -> new Heartbeat(own, _ -> printStatus(GradleWorker::show)));
     }
 
-    private void printStatus() {
-        Optional.ofNullable(activity).ifPresent(status -> println("detsim: " + status.get()));
+    private void printStatus(Consumer<String> console) {
+        Optional.ofNullable(activity).ifPresent(status -> console.accept("detsim: " + status.get()));
     }
 
     /** Sets the status, which another thread may ask for at any time. */
@@ -71,5 +79,6 @@ final class StatusConsole extends PrintStream {
     @Override
     public void close() {
         heartbeat.ifPresent(Heartbeat::close);
+        forGradle.ifPresent(Heartbeat::close);
     }
 }

@@ -89,6 +89,11 @@ public final class JvmTuning {
         return tuning;
     }
 
+    /** Returns whether an option is one of the two choices that matter most. */
+    public static boolean choosesCompilerOrCollector(String option) {
+        return COMPILER.matcher(option).find() || COLLECTOR.matcher(option).find();
+    }
+
     /** Returns whether a plain class gets few seeds. Most code of a suite then runs too rarely for the optimizing compiler, whatever its size. */
     public static boolean hasFewSeedsEach(OptionValues options) {
         return isOneRun(options) || (options.get("detsim.hunt").isEmpty() && options.get("detsim.seeds")

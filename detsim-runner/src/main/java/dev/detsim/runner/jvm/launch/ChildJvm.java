@@ -3,7 +3,6 @@ package dev.detsim.runner.jvm.launch;
 import dev.detsim.agent.DetsimAgent;
 import dev.detsim.runner.common.plugin.DaemonRules;
 import dev.detsim.runner.common.plugin.Jacoco;
-import dev.detsim.runner.common.plugin.JvmTuning;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -71,13 +70,7 @@ record ChildJvm(List<String> untuned, List<String> tuning) {
 
     /** Returns a copy with the collector, the compiler and the instrumentation for some work. */
     ChildJvm tuned(Work work) {
-        // The fewer tunings daemons have, the more builds can share one.
-        var options = new ArrayList<>(JvmTuning.options(String.join(" ", untuned.subList(0, untuned.size() - 1)),
-                Daemons.areOn(work.options()) ? work.isQuick() : work.isShort(), work.isQuick()));
-        if (work.seesRaces()) {
-            options.add("-D" + JvmTuning.SEES_RACES + "=true");
-        }
-        return new ChildJvm(untuned, options);
+        return new ChildJvm(untuned, work.tuning(String.join(" ", untuned.subList(0, untuned.size() - 1))));
     }
 
     /** Returns the argument that keeps it from being a daemon. Its value is left out, because it can be long or secret. */

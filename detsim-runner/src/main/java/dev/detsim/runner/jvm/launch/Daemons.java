@@ -161,7 +161,8 @@ public final class Daemons {
         return Optional.empty();
     }
 
-    private static void say(String line) {
+    /** Prints a line that reaches the console under Gradle too. */
+    static void say(String line) {
         System.err.println(line);
         GradleWorker.show(line);
     }

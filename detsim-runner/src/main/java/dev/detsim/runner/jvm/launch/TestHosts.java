@@ -45,6 +45,7 @@ public final class TestHosts {
         boolean isOwn = isJdkSupported() && Files.isSameFile(jdk, own);
         if (isOwn && (DetsimAgent.isOnCommandLine() || PluginDaemon.isRelay()
                 || isDebugged() && !SeparateLoader.isPossible(test))) {
+            BareAgent.begin(given -> Work.ofSimulations(selected, parameters).tuning(given));
             var daemon = PluginDaemon.open(hostClass, parameters, test, () -> Work.ofSimulations(selected, parameters));
             return daemon.isPresent() ? daemon.get() : TestHost.create(hostClass, parameters);
         }

@@ -7,6 +7,7 @@ import dev.detsim.runner.common.plugin.OptionValues;
 import dev.detsim.runner.common.plugin.WorkLength;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -51,7 +52,7 @@ public record Work(String tests, OptionValues options, boolean isShort, boolean 
                 length.map(WorkLength::file).orElse(""));
     }
 
-    private static OptionValues options(Map<String, String> parameters) {
+    static OptionValues options(Map<String, String> parameters) {
         return new OptionValues(List.of(parameters, OptionValues.texts(System.getProperties()), System.getenv()));
     }
 
@@ -62,8 +63,14 @@ public record Work(String tests, OptionValues options, boolean isShort, boolean 
         return all;
     }
 
-    /** Returns whether its JVM should have the race detector's instrumentation. That slows every run, but saves a second JVM. */
-    boolean seesRaces() {
-        return isQuick && JvmTuning.detectsRaces(options);
+    /** Returns the collector, the compiler and the instrumentation for a JVM that has the given options. */
+    List<String> tuning(String given) {
+        // The fewer tunings daemons have, the more builds can share one.
+        var tuning = new ArrayList<>(JvmTuning.options(given, Daemons.areOn(options) ? isQuick : isShort, isQuick));
+        // The race detector's instrumentation slows every run, but saves a second JVM.
+        if (isQuick && JvmTuning.detectsRaces(options)) {
+            tuning.add("-D" + JvmTuning.SEES_RACES + "=true");
+        }
+        return tuning;
     }
 }

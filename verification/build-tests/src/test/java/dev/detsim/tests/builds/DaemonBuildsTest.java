@@ -20,16 +20,17 @@ class DaemonBuildsTest {
     private static final String HASH = "Replay: verified .*trace hash (\\w+)";
     private static final String PLAIN_TEST = "src/test/java/shop/PlainTest.java";
     /** No simulation can start a program, so this test runs in the test JVM. */
-    private static final String PROBE = """
-            class PlainTest {
-                @Test
-                void startsAProgram() throws Exception {
-                    new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "--version").start().waitFor();
-                    // SIMULATION
-                    System.out.println("agents of the test JVM: " + java.lang.management.ManagementFactory.getRuntimeMXBean()
-                            .getInputArguments().stream().filter(argument -> argument.startsWith("-javaagent")).count());
-                }
-            """;
+    private static final String PROBE =
+            """
+                    class PlainTest {
+                        @Test
+                        void startsAProgram() throws Exception {
+                            new ProcessBuilder(System.getProperty("java.home") + "/bin/java", "--version").start().waitFor();
+                            // SIMULATION
+                            System.out.println("agents of the test JVM: " + java.lang.management.ManagementFactory.getRuntimeMXBean()
+                                    .getInputArguments().stream().filter(argument -> argument.startsWith("-javaagent")).count());
+                        }
+                    """;
 
     @BeforeAll
     static void install() throws IOException {

@@ -18,6 +18,7 @@ class StaticStateTest {
             Pattern.compile(".*/detsim-(core|net|fs|check|runner|junit|kafka|postgres|servers.*)/src/main/.*");
     /** These describe the JVM or the machine, last for one run, serve only a test JVM, or are reset by the daemon itself. */
     private static final List<String> REVIEWED = List.of("Agents.present", "BrokerJars.unpacked", "BuildMemory.TEXTS",
+            "BareAgent.discovery", "BareAgent.isDiscovering", "BareAgent.isInUse",
             "EarlyClasses.names", "EngineCheck.SKIPPED", "GradleWorker.HAS_WARNED", "GradleWorker.SHOWN",
             "HostDisks.WORLDS", "HostMain.current", "IdleChecks.CHECKS", "Initdb.KNOWN", "InitializerCopy.MADE",
             "LinePrefix.on", "MemoryLimit.HAS_WARNED", "MissedClasses.searched", "Numbers.PROCESSES",

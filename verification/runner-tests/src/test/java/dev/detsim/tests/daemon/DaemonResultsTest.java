@@ -140,7 +140,8 @@ class DaemonResultsTest {
     @Test
     void aJvmThatOnlyRelaysRefusesToSimulate() throws Exception {
         project.options.put("plugin", "-Ddev.detsim.launch.added=agent");
-        project.edit("PlainTest.java", "assertEquals\\(true, Main.isTestJvm\\)", "dev.detsim.Simulator.seed(1).run(sim -> {})");
+        project.edit("PlainTest.java", "assertEquals\\(true, Main.isTestJvm\\)",
+                "dev.detsim.Simulator.seed(1).run(sim -> {})");
 
         assertThat(project.build("PlainTest$Unselected").output())
                 .contains("runsPlainly() FAILED", "add -Ddetsim.daemon=off").doesNotContain("attaching");

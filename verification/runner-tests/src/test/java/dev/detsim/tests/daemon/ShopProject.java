@@ -41,6 +41,8 @@ final class ShopProject implements AutoCloseable {
     final Map<String, String> environment = new TreeMap<>();
     /** A shell command that prepares the process of later builds. */
     String setup = "";
+    /** Whether later builds get the compiler and the collector of a short test. */
+    boolean isTuned = true;
 
     /** What a build has printed. */
     record Build(String output, String hashes) {
@@ -133,7 +135,8 @@ final class ShopProject implements AutoCloseable {
     /** Returns the process of a build. Each argument is a JVM option, a method of {@code ShopTest}, or a class. */
     ProcessBuilder command(String... arguments) {
         var parts = Stream.of(arguments).collect(Collectors.partitioningBy(argument -> argument.startsWith("-")));
-        return AnotherJvm.of("shop.Main", requireNonNull(parts.get(false))).classPath(classPath())
+        var jvm = AnotherJvm.of("shop.Main", requireNonNull(parts.get(false)));
+        return (isTuned ? jvm : jvm.untuned()).classPath(classPath())
                 .options("-ea", "--add-opens=java.base/java.lang=ALL-UNNAMED",
                         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED")
                 .options(List.copyOf(options.values())).options(requireNonNull(parts.get(true)))
