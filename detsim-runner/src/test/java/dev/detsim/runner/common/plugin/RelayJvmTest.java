@@ -21,6 +21,7 @@ class RelayJvmTest {
 
     @ParameterizedTest
     @CsvSource({"-Xmx1g, true", "-javaagent:/a/mockito-core-5.jar, true", "-javaagent:/a/other.jar, false",
+        "-javaagent:/a/jacocoagent.jar, true", "-javaagent:/a/jacocoagent.jar=append=false, false",
         "-agentlib:jdwp=server=y, false", "--module-path, false", "@options.txt, false"})
     void anArgumentThatMayRuleOutADaemonKeepsTheAgent(String argument, boolean suffices) {
         var none = new OptionValues(List.of());

@@ -2,6 +2,7 @@ package dev.detsim.tests.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.runner.jvm.launch.PluginDaemon;
 import dev.detsim.tests.jvm.AnotherJvm;
 import java.io.File;
 import java.io.IOException;
@@ -21,6 +22,8 @@ import javax.tools.ToolProvider;
  * @param options settings such as {@code seeds=3}, without the prefix; the last value of an option wins
  */
 record Build(Path home, List<String> tests, List<String> options) {
+    /** The JVM option of a plugin that expects a daemon. Such a JVM gets no agent. */
+    static final String RELAY = "-D" + PluginDaemon.ADDED + "=" + PluginDaemon.AGENT;
     /** The time after which a child JVM counts as hung. */
     private static final Duration HANG = Duration.ofMinutes(10);
     /** The same for a JVM that runs several builds. */
@@ -93,7 +96,8 @@ record Build(Path home, List<String> tests, List<String> options) {
         for (var build : builds) {
             directories.add(build.save().toString());
         }
-        var ended = AnotherJvm.of(BuildMain.class, directories).withAgent().options(jvmOptions).environment(environment)
+        var jvm = AnotherJvm.of(BuildMain.class, directories);
+        var ended = (jvmOptions.contains(RELAY) ? jvm : jvm.withAgent()).options(jvmOptions).environment(environment)
                 .limit(builds.size() == 1 ? HANG : HANG_OF_SEVERAL).run();
         var results = new ArrayList<BuildResult>();
         for (String directory : directories) {

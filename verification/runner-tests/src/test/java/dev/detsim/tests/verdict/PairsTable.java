@@ -5,7 +5,6 @@ import static dev.detsim.tests.verdict.Option.SHARDS;
 import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.runner.jvm.launch.PluginDaemon;
 import dev.detsim.runner.jvm.launch.ProofLedger;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -123,7 +122,7 @@ final class PairsTable {
 
     /** Makes later builds those of a plugin on a developer's machine, whose daemons use {@code home}. */
     void useDaemons() {
-        sharedOptions = Stream.concat(sharedOptions.stream(), Stream.of("-D" + PluginDaemon.ADDED + "=agent")).toList();
+        sharedOptions = Stream.concat(sharedOptions.stream(), Stream.of(Build.RELAY)).toList();
         environment = Map.of("CI", "false", "XDG_RUNTIME_DIR", home.toString());
     }
 
