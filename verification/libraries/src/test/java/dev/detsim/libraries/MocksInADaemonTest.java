@@ -130,7 +130,7 @@ class MocksInADaemonTest {
         @Simulation(seed = 0)
         void leavesMocksOpen() {
             mockStatic(UUID.class).when(UUID::randomUUID).thenReturn(new UUID(1, 2));
-            mockConstruction(Stock.class, (stock, _) -> when(stock.size()).thenReturn(5));
+            var _ = mockConstruction(Stock.class, (stock, _) -> when(stock.size()).thenReturn(5));
 
             System.out.println("observed " + List.of(UUID.randomUUID(), new Stock().size()));
         }
@@ -143,7 +143,7 @@ class MocksInADaemonTest {
 
         @Simulation(seed = 0)
         void addsATransformer() {
-            mock(Stock.class);
+            var _ = mock(Stock.class);
             ByteBuddyAgent.getInstrumentation().addTransformer(new ClassFileTransformer() {
             });
         }
