@@ -28,7 +28,7 @@ public final class DetsimStack {
     private static final int RESERVE = 24 << 10;
     /** The free stack that the agent needs to rewrite a class. After a start from its cache, it first loads its rewriter, which can take 40 KB. */
     private static final int REWRITER_RESERVE = 80 << 10;
-    /** The free stack that the agent needs to leave a class as it is, or to take a JDK class from its cache. */
+    /** The free stack that the agent needs to leave a class as it is, or to get a JDK class from its cache or from another thread. */
     private static final int LOADER_RESERVE = 16 << 10;
     /** The free stack that a few calls need, such as those that enter and leave real mode. */
     private static final int SMALL_RESERVE = 4 << 10;
@@ -88,6 +88,18 @@ public final class DetsimStack {
         loaderProbe = probes.apply(LOADER_RESERVE + page);
         rewriterProbe = probes.apply(REWRITER_RESERVE + page);
         smallProbe = probes.apply(SMALL_RESERVE + page);
+    }
+
+    /** Returns whether the agent can rewrite a class on the calling thread. It is assumed before the first world. */
+    public static boolean hasRoomToRewrite() {
+        try {
+            if (rewriterProbe != null) {
+                rewriterProbe.run();
+            }
+            return true;
+        } catch (StackOverflowError e) {
+            return false;
+        }
     }
 
     /** Returns whether the reserve is free. A preemption or delay is skipped otherwise. */

@@ -10,7 +10,7 @@ public final class DetsimStartup {
     public static volatile Runnable completion;
     /** Tells by its internal name whether the agent leaves a class alone. */
     public static volatile Predicate<String> isNeverRewritten;
-    /** Tells by its internal name whether the agent still has to rewrite a JDK class. */
+    /** Tells by its internal name whether the agent may still have to rewrite a JDK class. */
     public static volatile Predicate<String> isPendingJdkClass;
     /** Sets {@link #failure} if the JVM has loaded a JDK class without enough stack to call the agent. */
     public static volatile Runnable checkForMissedClasses;

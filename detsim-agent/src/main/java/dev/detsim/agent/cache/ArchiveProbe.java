@@ -27,9 +27,15 @@ final class ArchiveProbe {
     private ArchiveProbe() {
     }
 
+    /** Returns whether the JDK comes with an archive of classes that have been hashed: those of JDK 27 have not. */
+    static boolean hasArchive() {
+        return Runtime.version().feature() < 27
+                && Files.exists(Path.of(System.getProperty("java.home"), "lib", "server", "classes.jsa"));
+    }
+
     /** Returns the table for {@link DetsimArchive#use}. It is empty if the JDK has no archive or no launcher. */
     static long[] hashes() {
-        if (!JdkClasses.hasArchive()) {
+        if (!hasArchive()) {
             return new long[0];
         }
         try {

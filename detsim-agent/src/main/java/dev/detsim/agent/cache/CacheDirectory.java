@@ -3,11 +3,9 @@ package dev.detsim.agent.cache;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.detsim.agent.AgentException;
-import dev.detsim.agent.AtomicFile;
 import dev.detsim.agent.CacheHome;
-import dev.detsim.agent.classfile.Relevance;
+import dev.detsim.agent.jdk.JdkImage;
 import dev.detsim.agent.jdk.JdkNeeds;
-import dev.detsim.agent.rewrite.ClassRewriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +23,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The directory of the caches, with one file for each key. Several JVMs may use it at once: a file appears whole, under
- * its final name, and one that is damaged or for something else is made again.
+ * The directory of the caches, with one {@link CacheFile} for each key. Several JVMs may use it at once.
  *
  * @param path empty if no directory can be written: the cache then lives as long as the JVM
  */
@@ -103,32 +100,33 @@ public record CacheDirectory(Optional<Path> path) {
         return path.orElse(Path.of(System.getProperty("java.io.tmpdir"))).resolve("debug");
     }
 
-    /** The cache for the running JDK; empty if there is none, or if it is damaged or unreadable. */
-    public Optional<JdkCache> find(long agentDigest) throws IOException {
+    /** Reads the cache for the running JDK, which is empty if there is no file. */
+    public JdkCache open(long agentDigest, boolean hasRaceHooks, Consumer<String> log) throws IOException {
         CacheKey key = CacheKey.of(agentDigest);
-        Optional<Path> file = path.map(directory -> directory.resolve(key.fileName())).filter(Files::isReadable);
-        return file.isEmpty() ? Optional.empty() : CacheFormat.read(key.text(), Files.readAllBytes(file.get()));
+        var file =
+                new CacheFile(path.map(directory -> directory.resolve(key.fileName())).orElse(null), key.text(), log);
+        var cache = new JdkCache(file, hasRaceHooks, Linking.running());
+        cache.refresh();
+        file.compact();
+        return cache;
     }
 
-    /** Makes the cache for the running JDK. */
-    public JdkCache make(long agentDigest, Relevance relevance, ClassRewriter rewriter, JdkNeeds needs,
-            Consumer<String> log) throws IOException {
-        CacheKey key = CacheKey.of(agentDigest);
-        byte[] made = CacheMaker.make(key.text(), relevance, rewriter, needs);
-        log.accept("cache created, " + made.length / 1024 + " KB");
-        if (path.isPresent()) {
-            store(path.get(), key.fileName(), made, log);
+    /** Checks that the JDK has all that detsim needs, and adds the hashes of its archive to a cache that lacks them. */
+    public void create(JdkCache cache, JdkNeeds needs, Consumer<String> log) {
+        long[] hashes = ArchiveProbe.hashes();
+        needs.table().checkForDuplicates();
+        List<String> missing = needs.missingIfWhole(JdkImage.running());
+        if (!missing.isEmpty()) {
+            throw JdkNeeds.refusal(missing);
         }
-        return CacheFormat.read(key.text(), made).orElseThrow();
-    }
-
-    /** A full disk costs time at the next start, nothing else. */
-    private static void store(Path directory, String name, byte[] bytes, Consumer<String> log) {
+        cache.putHashes(hashes);
+        log.accept("cache created");
         try {
-            AtomicFile.write(directory.resolve(name), bytes);
-            deleteOldest(directory);
+            if (path.isPresent()) {
+                deleteOldest(path.get());
+            }
         } catch (IOException e) {
-            log.accept("cache not stored: " + e);
+            log.accept("old caches not deleted: " + e);
         }
     }
 

@@ -3,8 +3,8 @@ package dev.detsim.agent.cache;
 import java.util.Set;
 
 /**
- * The modules of the JDK that are rewritten beforehand. Desktop and tools are left out, half of the JDK, which few
- * programs load: their classes are rewritten when they are loaded.
+ * The modules of the JDK whose classes are in the {@link JdkCache}. Desktop and tools are left out: their classes are
+ * rewritten as those of a library are.
  */
 public final class CachedModules {
     private static final Set<String> LEFT_OUT = Set.of("java.desktop", "java.sql.rowset", "jdk.accessibility",
@@ -31,7 +31,7 @@ public final class CachedModules {
         return name.startsWith("java.") || name.startsWith("jdk.");
     }
 
-    static boolean contains(String name) {
+    private static boolean contains(String name) {
         return isOfJdk(name) && !LEFT_OUT.contains(name);
     }
 }

@@ -1,93 +1,142 @@
 package dev.detsim.agent.cache;
 
-import dev.detsim.agent.classfile.CodeDigest;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
+import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.zip.CRC32C;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
-/** The rewritten classes of one JDK build by one build of the agent. Immutable. */
-public final class JdkCache {
-    private final byte[] bytes;
-    private final int begin;
-    private final Map<String, Entry> entries;
-    private final long[] unchanged;
-    private final long[] hashes;
+/**
+ * The classes of one JDK build that one build of the agent has rewritten so far. JVMs with and without the race detector's hooks share the
+ * file. Those with the hooks store both forms of a class, because one is made from the other.
+ */
+public final class JdkCache implements CacheFile.Reader {
+    /** The prefix of the records of JVMs with the race detector's hooks. No class name has it, or one of the other two names. */
+    private static final String WITH_RACE_HOOKS = ".";
+    private static final String HASHES = ";hashes";
+    /** The prefix of the lists of startup classes, one for each kind of {@link Linking}. */
+    private static final String STARTUP = ";startup ";
 
-    /** The position of a rewritten class after the beginning, and what identifies its original. */
-    record Entry(int originalLength, int originalChecksum, long originalCode, int offset, int length) {
+    private final CacheFile file;
+    private final boolean hasRaceHooks;
+    private final String startupName;
+    private final Map<String, JdkClass> plain = new ConcurrentHashMap<>(4096);
+    /** The classes in the form that this JVM uses. */
+    private final Map<String, JdkClass> classes;
+    /** The classes that are not in the file yet, by the names of their records. */
+    private final Map<String, JdkClass> unsaved = new ConcurrentHashMap<>();
+    private volatile long @Nullable [] hashes;
+    private volatile String @Nullable [] startupClasses;
+
+    JdkCache(CacheFile file, boolean hasRaceHooks, Linking linking) {
+        this.file = file;
+        this.hasRaceHooks = hasRaceHooks;
+        this.startupName = STARTUP + linking.name();
+        this.classes = hasRaceHooks ? new ConcurrentHashMap<>(4096) : plain;
     }
 
-    /** With the identities of the classes that stay as they are, in ascending order, and the hashes of those in the archive. */
-    JdkCache(byte[] bytes, int begin, Map<String, Entry> entries, long[] unchanged, long[] hashes) {
-        this.bytes = bytes;
-        this.begin = begin;
-        this.entries = entries;
-        this.unchanged = unchanged;
-        this.hashes = hashes;
+    @Override
+    public void accept(String name, ByteBuffer value) {
+        unsaved.remove(name);
+        if (name.equals(HASHES)) {
+            long[] read = new long[value.remaining() / Long.BYTES];
+            for (int i = 0; i < read.length; i++) {
+                read[i] = value.getLong();
+            }
+            hashes = read;
+        } else if (name.contains(STARTUP)) {
+            if (name.endsWith(startupName) && name.startsWith(WITH_RACE_HOOKS) == hasRaceHooks) {
+                byte[] names = new byte[value.remaining()];
+                value.get(names);
+                startupClasses = new String(names, UTF_8).split(";", -1);
+            }
+        } else if (!name.startsWith(WITH_RACE_HOOKS)) {
+            plain.put(name, new JdkClass(value));
+        } else if (hasRaceHooks) {
+            classes.put(name.substring(WITH_RACE_HOOKS.length()), new JdkClass(value));
+        }
     }
 
-    /** Whether the class is rewritten. */
-    public boolean knows(String className) {
-        return entries.containsKey(className);
+    /** Returns a class by its internal name, or null if this JVM knows no rewriting of it. */
+    public @Nullable JdkClass get(String name) {
+        return classes.get(name);
     }
 
-    /** Returns the internal names of the rewritten classes. */
-    public Set<String> names() {
-        return Collections.unmodifiableSet(entries.keySet());
+    /** Reads what other JVMs have stored meanwhile. */
+    void refresh() {
+        file.readNew(this);
     }
 
-    /** Whether these bytes are the ones from which the class was rewritten; another agent may have changed them. */
-    public boolean isOriginal(String className, byte[] classFile) {
-        Entry entry = entries.get(className);
-        return entry != null && entry.originalLength() == classFile.length
-                && entry.originalChecksum() == checksum(classFile, 0, classFile.length);
+    /** Adds a class without the race detector's hooks, and in the form that this JVM uses. Does no I/O. */
+    public void put(String name, JdkClass withoutRaceHooks, JdkClass used) {
+        if (plain.putIfAbsent(name, withoutRaceHooks) == null) {
+            unsaved.put(name, withoutRaceHooks);
+        }
+        if (hasRaceHooks && classes.putIfAbsent(name, used) == null) {
+            unsaved.put(WITH_RACE_HOOKS.concat(name), used);
+        }
     }
 
-    /** Returns whether a class file that the JVM has rebuilt from a loaded class has the code from which the class was rewritten. */
-    public boolean hasOriginalCode(String className, byte[] classFile) {
-        Entry entry = entries.get(className);
-        return entry != null && CodeDigest.matches(entry.originalCode(), classFile);
+    /** Writes the added classes, except those that another JVM has stored meanwhile. */
+    public void store() {
+        if (unsaved.isEmpty()) {
+            return;
+        }
+        refresh();
+        Map<String, byte[]> values = new LinkedHashMap<>();
+        for (String name : new ArrayList<>(unsaved.keySet())) {
+            JdkClass added = unsaved.remove(name);
+            if (added != null) {
+                values.put(name, added.encoded());
+            }
+        }
+        file.append(values);
     }
 
-    /** Whether these bytes were looked at when the cache was made, and nothing in them is to be rewritten. */
-    public boolean isUnchanged(String className, byte[] classFile) {
-        return Arrays.binarySearch(unchanged, identity(className, classFile)) >= 0;
+    /** Returns whether the cache still has all classes that were passed to {@link #putStartupClasses}. */
+    public boolean hasStartupClasses() {
+        String[] names = startupClasses;
+        return names != null && classes.keySet().containsAll(Arrays.asList(names));
     }
 
-    static long identity(String className, byte[] classFile) {
-        return (long) className.hashCode() << 32 | Integer.toUnsignedLong(checksum(classFile, 0, classFile.length));
+    /** Stores the names of the classes without which no further class can be rewritten while it is loaded. */
+    public void putStartupClasses(Collection<String> names) {
+        store();
+        byte[] value = String.join(";", names).getBytes(UTF_8);
+        file.append(startupName, value);
+        if (hasRaceHooks) {
+            file.append(WITH_RACE_HOOKS + startupName, value);
+        }
     }
 
-    /** The rewritten form of a known class. */
-    public byte[] rewritten(String className) {
-        Entry entry = Objects.requireNonNull(entries.get(className), className);
-        int from = begin + entry.offset();
-        return Arrays.copyOfRange(bytes, from, from + entry.length());
-    }
-
-    /**
-     * The identity hashes of the classes in the JDK's archive; empty if they could not be read.
-     */
-    public long[] hashes() {
-        return hashes;
-    }
-
-    /** Whether it tells all that can be known of the hashes of classes: there may be no archive. */
+    /** Returns whether the cache has all that can be known of the hashes of classes. The JDK may have no archive. */
     public boolean hasHashes() {
-        return hashes.length > 0 || !JdkClasses.hasArchive();
+        long[] known = hashes;
+        return known != null && (known.length > 0 || !ArchiveProbe.hasArchive());
     }
 
-    /** The number of classes. */
+    /** Returns the identity hashes of the classes in the JDK's archive; empty if they could not be read. */
+    public long[] hashes() {
+        long[] known = hashes;
+        return known == null ? new long[0] : known;
+    }
+
+    void putHashes(long[] read) {
+        hashes = read;
+        ByteBuffer value = ByteBuffer.allocate(read.length * Long.BYTES);
+        for (long hash : read) {
+            value.putLong(hash);
+        }
+        file.append(HASHES, value.array());
+    }
+
+    /** Returns the number of classes. */
     public int size() {
-        return entries.size();
-    }
-
-    static int checksum(byte[] bytes, int offset, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, offset, length);
-        return (int) crc.getValue();
+        return classes.size();
     }
 }

@@ -1,4 +1,4 @@
-/** The rewritten classes of a JDK build, made once and kept on disk. */
+/** The files that keep rewritten classes for later JVMs. */
 @NullMarked
 package dev.detsim.agent.cache;
 

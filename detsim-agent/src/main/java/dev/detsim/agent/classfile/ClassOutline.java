@@ -41,6 +41,18 @@ public record ClassOutline(String name, @Nullable String superName, List<String>
         return new Reader(classFile).read();
     }
 
+    /** Returns the names of all classes that a class file refers to. */
+    public static List<String> namedClasses(byte[] classFile) {
+        ConstantPool pool = new ConstantPool(classFile);
+        List<String> names = new ArrayList<>();
+        for (int i = 1; i < pool.size(); i++) {
+            if (pool.isClass(i)) {
+                names.add(pool.className(i));
+            }
+        }
+        return names;
+    }
+
     /** The method that this class itself declares. */
     public Optional<Part> method(String methodName, String descriptor) {
         return find(methods, methodName, descriptor);

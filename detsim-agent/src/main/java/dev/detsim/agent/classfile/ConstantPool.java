@@ -6,6 +6,7 @@ import java.util.Arrays;
 /** The constant pool of a class file (JVMS 4.4): where each entry begins, and the few that are asked for. */
 final class ConstantPool {
     private static final int UTF8 = 1;
+    private static final int CLASS = 7;
     private static final int FIELD = 9;
     private static final int INTERFACE_METHOD = 11;
 
@@ -58,6 +59,10 @@ final class ConstantPool {
             }
         }
         return false;
+    }
+
+    boolean isClass(int index) {
+        return entries[index] != 0 && bytes[entries[index]] == CLASS;
     }
 
     boolean isMember(int index) {

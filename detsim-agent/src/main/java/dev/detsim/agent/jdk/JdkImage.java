@@ -8,13 +8,11 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.spi.FileSystemProvider;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,24 +20,17 @@ import org.jspecify.annotations.Nullable;
 public final class JdkImage {
     private static final URI ROOT = URI.create("jrt:/");
 
-    private final FileSystem files;
+    /** Null for the running JDK, whose classes are cheaper to read without a file system. */
+    private final @Nullable FileSystem files;
     private final Map<String, Optional<ClassOutline>> classes = new HashMap<>();
 
-    private JdkImage(FileSystem files) {
+    private JdkImage(@Nullable FileSystem files) {
         this.files = files;
     }
 
-    /**
-     * Returns the image of this JVM. {@link FileSystems} would load the file system providers of the class path, before the agent can rewrite
-     * them, and only in a JVM that has no cache.
-     */
+    /** Returns the image of this JVM. */
     public static JdkImage running() {
-        for (var provider : ServiceLoader.load(FileSystemProvider.class, ClassLoader.getPlatformClassLoader())) {
-            if (provider.getScheme().equals(ROOT.getScheme())) {
-                return new JdkImage(provider.getFileSystem(ROOT));
-            }
-        }
-        throw new IllegalStateException("this JDK has no file system for [" + ROOT + "]");
+        return new JdkImage(null);
     }
 
     /** That of another JDK, in its {@code java.home}. */
@@ -55,12 +46,12 @@ public final class JdkImage {
 
     /** The directory with a directory for each module. */
     public Path modules() {
-        return files.getPath("/modules");
+        return (files == null ? FileSystems.getFileSystem(ROOT) : files).getPath("/modules");
     }
 
     /** Whether the image has the module of a class: one that somebody has linked may lack whole modules. */
     public boolean hasPackageOf(String className) {
-        return Files.exists(packageOf(className));
+        return files == null ? SystemClasses.hasPackageOf(className) : Files.exists(packageOf(files, className));
     }
 
     /** A class; empty if there is none of this name. */
@@ -71,10 +62,13 @@ public final class JdkImage {
 
     /** The class file of a class; null if there is none of this name. */
     public byte @Nullable [] classFile(String className) {
+        if (files == null) {
+            return SystemClasses.read(className);
+        }
         if (className.indexOf('/') < 0 || !hasPackageOf(className)) {
             return null;
         }
-        try (Stream<Path> modules = Files.list(packageOf(className))) {
+        try (Stream<Path> modules = Files.list(packageOf(files, className))) {
             List<Path> found = modules.map(module -> modules().resolve(String.valueOf(module.getFileName())))
                     .map(module -> module.resolve(className + ".class")).filter(Files::exists).toList();
             return found.isEmpty() ? null : Files.readAllBytes(found.getFirst());
@@ -83,7 +77,7 @@ public final class JdkImage {
         }
     }
 
-    private Path packageOf(String className) {
+    private static Path packageOf(FileSystem files, String className) {
         return files.getPath("/packages", className.substring(0, className.lastIndexOf('/')).replace('/', '.'));
     }
 

@@ -1,6 +1,7 @@
 package dev.detsim.agent.rewrite;
 
 import dev.detsim.agent.ClassFileReader;
+import dev.detsim.agent.jdk.SystemClasses;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,8 @@ final class JdkFields {
     }
 
     private static Declarations read(String type) {
-        byte[] classFile = ClassFileReader.read(ClassLoader.getSystemClassLoader(), type);
+        byte[] classFile = SystemClasses.hasPackageOf(type) ? SystemClasses.read(type)
+                : ClassFileReader.read(ClassLoader.getSystemClassLoader(), type);
         if (classFile == null) {
             return new Declarations(null, Map.of());
         }

@@ -74,7 +74,7 @@ public final class JdkRaceHooks {
     }
 
     /** Whether it has any. */
-    public static boolean concern(String name, byte[] classFile) {
+    static boolean concern(String name, byte[] classFile) {
         return concern(name)
                 && insert(read(classFile, ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES), new Fallbacks(name));
     }

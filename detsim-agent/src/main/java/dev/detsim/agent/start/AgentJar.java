@@ -1,6 +1,5 @@
 package dev.detsim.agent.start;
 
-import dev.detsim.agent.rewrite.RaceHooks;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,9 +34,8 @@ record AgentJar(String path, long digest, Map<String, byte[]> hooks, Map<String,
         }
     }
 
-    /** With the hooks for data races, the same build makes other classes. */
     private static long digest(List<JarEntry> entries) {
-        long digest = RaceHooks.ON ? 2 : 1;
+        long digest = 1;
         for (JarEntry entry : entries) {
             digest = (digest * 31 + entry.getName().hashCode()) * 0x9E3779B97F4A7C15L + entry.getCrc();
         }

@@ -5,7 +5,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** Runs one step of the agent's start on a thread in the system thread group, where the program does not see it. */
+/** Runs some work of the agent on a thread in the system thread group, where the program does not see it. */
 final class BackgroundStep<T> {
     private final FutureTask<T> task;
 
@@ -15,7 +15,7 @@ final class BackgroundStep<T> {
 
     static <T> BackgroundStep<T> begin(Callable<T> step) {
         FutureTask<T> task = new FutureTask<>(step);
-        Thread thread = new Thread(systemGroup(), task, "detsim-start");
+        Thread thread = new Thread(systemGroup(), task, "detsim-start", 0, false);
         thread.setDaemon(true);
         thread.start();
         return new BackgroundStep<>(task);

@@ -28,11 +28,15 @@ final class Completion implements Runnable {
         }
     }
 
-    /** Records a failure if a class was missed since {@link #run}. A simulation may have used it, so it is too late to rewrite it. */
+    /**
+     * Records a failure if a class was missed since {@link #run}. A simulation may have used it, so it is too late to rewrite it. Also stores
+     * the JDK classes that were rewritten meanwhile.
+     */
     void checkForMissedClasses() {
         for (Class<?> missed : missedClasses()) {
             Failure.record("[" + missed.getName() + "]: " + Failure.OVERFLOW);
         }
+        rewriting.storeJdkClasses();
     }
 
     private List<Class<?>> missedClasses() {

@@ -2,7 +2,6 @@ package dev.detsim.agent.start;
 
 import dev.detsim.agent.ClassFileReader;
 import dev.detsim.agent.cache.CachedModules;
-import dev.detsim.agent.cache.JdkCache;
 import dev.detsim.agent.classfile.Relevance;
 import java.lang.instrument.Instrumentation;
 import java.util.ArrayList;
@@ -20,12 +19,12 @@ final class Retransformation {
     private static final String IMMUTABLE = "java/util/ImmutableCollections";
 
     private final Instrumentation instrumentation;
-    private final JdkCache cache;
+    private final JdkRewriter jdk;
     private final Relevance relevance;
 
-    Retransformation(Instrumentation instrumentation, JdkCache cache, Relevance relevance) {
+    Retransformation(Instrumentation instrumentation, JdkRewriter jdk, Relevance relevance) {
         this.instrumentation = instrumentation;
-        this.cache = cache;
+        this.jdk = jdk;
         this.relevance = relevance;
     }
 
@@ -45,7 +44,7 @@ final class Retransformation {
             return false;
         }
         return CachedModules.contains(loaded.getModule())
-                ? cache.knows(name) || name.startsWith(IMMUTABLE) || name.startsWith(MutedTransformer.CHANGED_PACKAGE)
+                ? jdk.changes(loaded) || name.startsWith(IMMUTABLE) || name.startsWith(MutedTransformer.CHANGED_PACKAGE)
                 : DetsimClasses.on && loaded.getClassLoader() != null || isConcerned(name, loaded);
     }
 

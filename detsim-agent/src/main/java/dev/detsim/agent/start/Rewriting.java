@@ -1,7 +1,7 @@
 package dev.detsim.agent.start;
 
 import dev.detsim.agent.cache.CachedModules;
-import dev.detsim.agent.cache.JdkCache;
+import dev.detsim.agent.cache.JdkClass;
 import dev.detsim.agent.classfile.ApiCalls;
 import dev.detsim.agent.classfile.ClassOutline;
 import dev.detsim.agent.classfile.Relevance;
@@ -18,7 +18,6 @@ import dev.detsim.agent.statics.StaticsTransformer;
 import dev.detsim.agent.statics.StaticsTransformer.Origin;
 import java.lang.instrument.ClassFileTransformer;
 import java.security.ProtectionDomain;
-import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,9 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives the JVM the rewritten form of each class that it loads or redefines. */
 final class Rewriting implements ClassFileTransformer {
-    private final JdkCache cache;
-    /** The names of the classes in the cache, with dots. All loaded classes are compared with them after many runs. */
-    private final Set<String> rewrittenNames = new HashSet<>();
+    private final JdkRewriter jdk;
+    /** The binary names of the classes that are known not to have been missed. All loaded classes are checked after many runs. */
+    private final Set<String> checked = ConcurrentHashMap.newKeySet();
     private final Relevance relevance;
     private final ClassRewriter rewriter;
     /** For loggers that are a process's own: to them, the rows for shared ones do not apply. */
@@ -45,12 +44,9 @@ final class Rewriting implements ClassFileTransformer {
     /** The definitions of application classes that have passed this transformer, but not yet the {@link SecondAgent}. */
     private final Set<String> passed = ConcurrentHashMap.newKeySet();
 
-    Rewriting(JdkCache cache, Relevance relevance, ClassRewriter rewriter, ClassRewriter ownLoggers,
+    Rewriting(JdkRewriter jdk, Relevance relevance, ClassRewriter rewriter, ClassRewriter ownLoggers,
             InheritedMethods inherited, Log log) {
-        this.cache = cache;
-        for (String name : cache.names()) {
-            rewrittenNames.add(name.replace('/', '.'));
-        }
+        this.jdk = jdk;
         this.relevance = relevance;
         this.rewriter = rewriter;
         this.ownLoggers = ownLoggers;
@@ -76,8 +72,16 @@ final class Rewriting implements ClassFileTransformer {
         byte[] rewritten = rewrite(module, loader, name, redefined, domain, classFile);
         if (redefined == null && isOfApplication(module, loader, name)) {
             passed.add(definitionOf(name));
+            if (domain != null) { // Unlike a proxy, the class was probably read from a file, so this thread may do I/O.
+                storeJdkClasses();
+            }
         }
         return rewritten;
+    }
+
+    /** Keeps the JDK classes that have been rewritten so far for the next JVM. */
+    void storeJdkClasses() {
+        jdk.store();
     }
 
     private static boolean isOfApplication(@Nullable Module module, @Nullable ClassLoader loader,
@@ -139,20 +143,25 @@ final class Rewriting implements ClassFileTransformer {
 
     /** Whether the class should have been rewritten, but was loaded by a thread that was in here. */
     boolean hasMissed(Class<?> loaded) {
-        return loaded.getModule().isNamed() && rewrittenNames.contains(loaded.getName())
-                && CachedModules.contains(loaded.getModule())
-                && isPending(loaded.getName().replace('.', '/'));
+        if (!loaded.getModule().isNamed() || loaded.isHidden() || checked.contains(loaded.getName())) {
+            return false;
+        }
+        boolean isMissed = jdk.changes(loaded) && !seen.contains(loaded.getName().replace('.', '/'));
+        if (!isMissed && loaded.getModule().getLayer() == ModuleLayer.boot()) {
+            checked.add(loaded.getName());
+        }
+        return isMissed;
     }
 
-    /** Returns whether this is the internal name of a JDK class that still has to be rewritten. */
+    /** Returns whether this is the internal name of a JDK class that may still have to be rewritten. */
     boolean isPending(String name) {
-        return cache.knows(name) && !seen.contains(name);
+        return jdk.mayChange(name) && !seen.contains(name);
     }
 
     /** Whether a class that is being loaded has not been rewritten yet. Two threads may load it at once, one of them in here. */
     private boolean hasMissed(Module module, String name, byte[] classFile) {
-        return cache.knows(name) && CachedModules.contains(module)
-                && (!seen.contains(name) || cache.isOriginal(name, classFile));
+        return CachedModules.contains(module) && jdk.mayChange(name)
+                && (!seen.contains(name) || jdk.find(name).isOriginal(classFile));
     }
 
     /** Hidden classes, which no transformer is shown, are brought here by a hook. */
@@ -175,13 +184,14 @@ final class Rewriting implements ClassFileTransformer {
 
     /** The cache serves only a class that no other agent has changed. */
     private byte @Nullable [] ofJdk(String name, boolean redefined, byte[] classFile) {
-        if (!cache.knows(name)) {
-            return !cache.isUnchanged(name, classFile) && relevance.concerns(name, classFile) ? rewrite(name, classFile)
+        JdkClass known = jdk.find(name);
+        if (!known.isChanged()) {
+            return !known.isOriginal(classFile) && relevance.concerns(name, classFile) ? rewrite(name, classFile)
                     : null;
         }
         seen.add(name);
-        if (cache.isOriginal(name, classFile) || redefined && cache.hasOriginalCode(name, classFile)) {
-            return log.changed(name, cache.rewritten(name));
+        if (known.isOriginal(classFile) || redefined && known.hasOriginalCode(classFile)) {
+            return log.changed(name, known.rewritten());
         }
         log.step("the cache has other code for ".concat(name));
         return rewrite(name, classFile);

@@ -19,7 +19,6 @@ import dev.detsim.agent.table.RewriteTable;
 import java.lang.instrument.ClassFileTransformer;
 import java.lang.instrument.Instrumentation;
 import java.util.Collection;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The start of the agent, step by step. */
@@ -101,7 +100,8 @@ public final class Startup {
         DetsimStartup.seesRaces = RaceHooks.ON;
         ClassHashes.begin(instrumentation);
         log.step("hooks defined");
-        BackgroundStep<Optional<JdkCache>> known = BackgroundStep.begin(() -> directory.find(jar.digest()));
+        BackgroundStep<JdkCache> known =
+                BackgroundStep.begin(() -> directory.open(jar.digest(), RaceHooks.ON, log::step));
         BackgroundStep<StaticsCache> applications = BackgroundStep.begin(() -> applications(directory, jar, log));
         BackgroundStep<Shared> shared =
                 BackgroundStep.begin(() -> new Shared(ShareList.PROPERTY, Loggers::share, ShareList.product(),
@@ -116,12 +116,14 @@ public final class Startup {
         DetsimReflectionHooks.use(Substitutes.of(table, hooks));
         DetsimNatives.admitted = Natives.admitted();
         log.step("table of " + table.rows().size() + " rewrite rules");
-        Optional<JdkCache> found = known.result().filter(JdkCache::hasHashes);
-        JdkCache cache = found.isPresent() ? found.get()
-                : directory.make(jar.digest(), relevance, rewriter, new JdkNeeds(table, jar.hooks()), log::step);
+        JdkCache cache = known.result();
+        if (!cache.hasHashes()) {
+            directory.create(cache, new JdkNeeds(table, jar.hooks()), log::step);
+        }
         DetsimArchive.use(cache.hashes());
         log.step("cache of " + cache.size() + " classes in " + directory);
-        Rewriting rewriting = new Rewriting(cache, relevance, rewriter,
+        JdkRewriter jdk = new JdkRewriter(cache, relevance, rewriter);
+        Rewriting rewriting = new Rewriting(jdk, relevance, rewriter,
                 new ClassRewriter(table.without("logger.txt"), hooks), new InheritedMethods(table, hooks), log);
         StaticsCache statics = applications.result();
         if (options.statics().orElse(true)) {
@@ -131,13 +133,16 @@ public final class Startup {
         } else {
             DetsimClasses.gaps.add(Gap.STATICS_OFF.in("any class"));
         }
-        install(instrumentation, rewriting, new Retransformation(instrumentation, cache, relevance), log);
+        jdk.prepare(instrumentation, jar.hooks().values());
+        log.step("startup classes");
+        install(instrumentation, rewriting, new Retransformation(instrumentation, jdk, relevance), log);
         SecondAgent.begin(jar.path(), rewriting);
-        acceptLateTransformers(SecondAgent.load(jar.path()));
+        acceptLateTransformers(SecondAgent.beginThird(jar.path(), rewriting));
         OtherAgents.detsimHasStarted();
         log.step("second agent");
         DetsimVirtualThreads.install(jar.hooks().get(HookClasses.KERNEL), jar.hooks().get(HookClasses.TRANSITIONS));
         JavaBase.closeToReflection(opened);
+        jdk.finishPreparation(instrumentation);
         log.step("kernel");
     }
 
@@ -172,13 +177,8 @@ public final class Startup {
         log.step("hashes of the classes loaded during startup");
     }
 
-    /** These transformers need an agent of their own, because the JVM does not show an agent the classes that its transformers load. */
+    /** These transformers belong to the last agent, because the JVM does not show an agent the classes that its transformers load. */
     private static void acceptLateTransformers(Instrumentation last) {
-        // The first transformer creates the agent's manager, which OtherAgents must not take for another agent's.
-        ClassFileTransformer idle = new ClassFileTransformer() {
-        };
-        last.addTransformer(idle, true);
-        last.removeTransformer(idle);
         DetsimMockHooks.lateTransformers = (instrumentation, transformer) -> {
             OtherAgents.isUsedByMockito(instrumentation);
             last.addTransformer((ClassFileTransformer) transformer, true);
@@ -194,8 +194,9 @@ public final class Startup {
     }
 
     private static StaticsCache applications(CacheDirectory directory, AgentJar jar, Log log) {
-        StaticsCache cache = directory.path()
-                .map(path -> StaticsCache.open(path, Long.toHexString(jar.digest()), log::step))
+        // With the race detector's hooks, the same build makes other classes.
+        String build = Long.toHexString(jar.digest()) + "|" + RaceHooks.ON;
+        StaticsCache cache = directory.path().map(path -> StaticsCache.open(path, build, log::step))
                 .orElseGet(StaticsCache::inMemory);
         log.step("cache of " + cache.size() + " application classes");
         return cache;

@@ -82,11 +82,13 @@ final class ClassPathFiles {
         }
     }
 
+    /** Returns the findings, which then count as remembered. */
     Memory memory() {
+        changed = false;
         return new Memory(classPath, places, Map.copyOf(found));
     }
 
-    /** Whether there is more to be remembered than in the beginning. */
+    /** Whether there is more to be remembered. */
     boolean hasChanged() {
         return changed;
     }

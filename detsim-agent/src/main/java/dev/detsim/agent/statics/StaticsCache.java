@@ -1,15 +1,12 @@
 package dev.detsim.agent.statics;
 
-import dev.detsim.agent.AtomicFile;
 import dev.detsim.agent.cache.CacheFile;
-import java.io.FileInputStream;
-import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -20,37 +17,32 @@ import org.jspecify.annotations.Nullable;
 /**
  * Rewritten classes of applications, kept for the next JVM. For each build of the agent, there is one file for each jar's content, which all
  * projects share, and one for the other classes of each working directory. An entry holds as long as the class file and those of the classes that
- * its rewriting depended on are the same. A file appears whole; of JVMs that end at once, the last one's stays.
+ * its rewriting depended on are the same. Each entry is appended to its {@link CacheFile} at once.
  */
-public final class StaticsCache {
+public final class StaticsCache implements CacheFile.Reader {
     private static final String OF_JAR = "jar-";
     /** Maximum number of bytes in the files of all jars. */
     private static final long JAR_BYTES = 1L << 30;
+    /** The name of the value that tells where the classes of the class path are. No class has this name. */
+    private static final String CLASS_PATH = ";classpath";
 
-    private final @Nullable Path file;
+    private final @Nullable Path directory;
+    private final CacheFile file;
     private final String build;
-    private final String key;
     private final Consumer<String> log;
-    private final Map<String, Entry> entries;
-    private final ClassPathFiles.Memory memory;
+    private final Map<String, Entry> entries = new ConcurrentHashMap<>();
+    private final Map<String, String> names = new ConcurrentHashMap<>();
     /** The caches of the jars that this JVM has loaded classes from, by their paths. */
     private final Map<String, StaticsCache> jars = new ConcurrentHashMap<>();
-    private @Nullable ClassPathFiles classPath;
-    private volatile boolean changed;
+    private volatile @Nullable ClassPathFiles classPath;
+    private volatile ClassPathFiles.Memory memory = ClassPathFiles.Memory.NONE;
+    private volatile boolean hasGrown;
 
-    private StaticsCache(@Nullable Path file, String build, String key, Consumer<String> log) {
+    private StaticsCache(@Nullable Path directory, CacheFile file, String build, Consumer<String> log) {
+        this.directory = directory;
         this.file = file;
         this.build = build;
-        this.key = key;
         this.log = log;
-        Content content = file == null ? Content.NONE : read(file, key, log);
-        this.entries = new ConcurrentHashMap<>(content.entries());
-        this.memory = content.memory();
-    }
-
-    /** The content of the file. */
-    record Content(ClassPathFiles.Memory memory, Map<String, Entry> entries) {
-        static final Content NONE = new Content(ClassPathFiles.Memory.NONE, Map.of());
     }
 
     /**
@@ -72,11 +64,12 @@ public final class StaticsCache {
 
     /** A cache that lives as long as the JVM. */
     public static StaticsCache inMemory() {
-        return new StaticsCache(null, "", "", message -> {
-        });
+        Consumer<String> silent = _ -> {
+        };
+        return new StaticsCache(null, new CacheFile(null, "", silent), "", silent);
     }
 
-    /** The cache in a directory, empty if its file is damaged or made by another build. */
+    /** The cache in a directory, without the entries that are damaged or made by another build. */
     public static StaticsCache open(Path directory, String agentDigest, Consumer<String> log) {
         return open(directory, "statics-", agentDigest + "|" + System.getProperty("java.vm.version"),
                 System.getProperty("user.dir"), log);
@@ -85,45 +78,43 @@ public final class StaticsCache {
     private static StaticsCache open(Path directory, String prefix, String build, String source, Consumer<String> log) {
         String key = build + "|" + source;
         String name = prefix + Long.toHexString(Fingerprints.of(key.getBytes(StandardCharsets.UTF_8))) + ".cache";
-        return new StaticsCache(directory.resolve(name), build, key, log);
+        var cache = new StaticsCache(directory, new CacheFile(directory.resolve(name), key, log), build, log);
+        cache.file.readNew(cache);
+        return cache;
     }
 
     /** Returns the cache for the classes of a jar. It is this one if the path is empty or cannot be read, as on a simulated disk. */
     StaticsCache of(String jar) {
-        if (file == null || jar.isEmpty()) {
+        if (directory == null || jar.isEmpty()) {
             return this;
         }
         StaticsCache known = jars.get(jar);
         if (known == null) {
             String content = Fingerprints.ofJar(jar);
-            known = content.isEmpty() ? this
-                    : open(Objects.requireNonNull(file.getParent()), OF_JAR, build, content, log);
+            known = content.isEmpty() ? this : open(directory, OF_JAR, build, content, log);
             known = Objects.requireNonNullElse(jars.putIfAbsent(jar, known), known);
         }
         return known;
     }
 
-    /** It uses no channel, because a simulated thread may be loading a class. */
-    private static Content read(Path file, String key, Consumer<String> log) {
-        if (!file.toFile().exists()) {
-            return Content.NONE;
-        }
-        try (var in = new FileInputStream(file.toFile())) {
-            Optional<Content> read = StaticsFormat.read(key, in.readAllBytes());
-            if (read.isEmpty()) {
-                log.accept("cache [" + file + "] is damaged or belongs to another build, so its classes are rewritten"
-                        + " again");
-            }
-            return read.orElse(Content.NONE);
-        } catch (IOException e) {
-            log.accept("cache [" + file + "] cannot be read, so its classes are rewritten again: " + e);
-            return Content.NONE;
+    @Override
+    public void accept(String name, ByteBuffer value) {
+        if (name.equals(CLASS_PATH)) {
+            memory = StaticsFormat.readMemory(value);
+        } else {
+            entries.put(name, StaticsFormat.readEntry(value, names));
         }
     }
 
     /** The entry of a class that still holds, or null. */
     @Nullable
     Entry find(String name, byte[] classFile, ToLongFunction<String> fingerprints) {
+        Entry entry = findKnown(name, classFile, fingerprints);
+        // Another JVM may have rewritten the class meanwhile.
+        return entry == null && file.readNew(this) ? findKnown(name, classFile, fingerprints) : entry;
+    }
+
+    private @Nullable Entry findKnown(String name, byte[] classFile, ToLongFunction<String> fingerprints) {
         Entry entry = entries.get(name);
         return entry != null && entry.isOf(classFile) && holds(entry, fingerprints) ? entry : null;
     }
@@ -145,7 +136,8 @@ public final class StaticsCache {
         Entry entry = new Entry(Fingerprints.of(classFile), depends, made.classFile(), made.holder(), made.gaps(),
                 made.siteNames());
         entries.put(name, entry);
-        changed = true;
+        file.append(name, StaticsFormat.write(entry));
+        hasGrown = true;
         return entry;
     }
 
@@ -159,56 +151,41 @@ public final class StaticsCache {
         return known;
     }
 
-    private synchronized boolean hasChanged() {
-        return changed || classPath != null && classPath.hasChanged();
-    }
-
-    /** The content for the file. It includes where the classes are that the classes rewritten in this JVM depend on. */
-    private Content content() {
-        ClassPathFiles files = classPath();
-        entries.values().forEach(entry -> entry.depends.keySet().forEach(files::inJar));
-        return new Content(files.memory(), new TreeMap<>(entries));
-    }
-
     /** The number of classes. */
     public int size() {
         return entries.size();
     }
 
-    /** Writes what is new; to be called when the JVM ends. A full disk costs time at the next start, nothing else. */
+    /** Stores where the classes of the class path are, and limits the size of the files; to be called when the JVM or a build ends. */
     public void store() {
-        if (file == null) {
+        if (directory == null) {
             return;
         }
-        try {
-            boolean hasGrown = false;
-            for (StaticsCache jar : jars.values()) {
-                hasGrown |= jar != this && jar.storeOfJar();
+        boolean haveJarsGrown = false;
+        for (StaticsCache jar : jars.values()) {
+            if (jar != this) {
+                haveJarsGrown |= jar.hasGrown;
+                jar.hasGrown = false;
+                jar.file.compact();
+                jar.file.touch();
             }
-            if (hasChanged()) {
-                changed = false;
-                AtomicFile.write(file, StaticsFormat.write(key, content()));
-            }
-            if (hasGrown) {
-                CacheFile.limit(Objects.requireNonNull(file.getParent()), OF_JAR, JAR_BYTES);
-            }
-        } catch (IOException e) {
-            log.accept("cache [" + file + "] not stored: " + e);
+        }
+        storeClassPath();
+        file.compact();
+        if (haveJarsGrown) {
+            CacheFile.limit(directory, OF_JAR, JAR_BYTES);
         }
     }
 
-    /** Returns whether it has written the file. It keeps what other JVMs have added meanwhile, and marks the file as used. */
-    private boolean storeOfJar() throws IOException {
-        Path own = Objects.requireNonNull(file);
-        boolean wasChanged = changed;
-        changed = false;
-        if (wasChanged) {
-            Map<String, Entry> all = new TreeMap<>(read(own, key, log).entries());
-            all.putAll(entries);
-            AtomicFile.write(own, StaticsFormat.write(key, new Content(ClassPathFiles.Memory.NONE, all)));
-        } else {
-            own.toFile().setLastModified(System.currentTimeMillis());
+    /** It includes the classes that the entries depend on, so that the next JVM opens no jar to check them. */
+    private void storeClassPath() {
+        if (hasGrown) {
+            hasGrown = false;
+            entries.values().forEach(entry -> entry.depends.keySet().forEach(classPath()::inJar));
         }
-        return wasChanged;
+        ClassPathFiles files = classPath;
+        if (files != null && files.hasChanged()) {
+            file.append(CLASS_PATH, StaticsFormat.write(files.memory()));
+        }
     }
 }

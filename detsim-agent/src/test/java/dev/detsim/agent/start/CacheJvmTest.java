@@ -1,14 +1,25 @@
 package dev.detsim.agent.start;
 
 import static dev.detsim.agent.start.AgentJvms.assertEnds;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.agent.ClassFileReader;
+import dev.detsim.agent.cache.CachedModules;
+import dev.detsim.agent.cache.JdkClasses;
+import dev.detsim.agent.jdk.JdkImage;
 import dev.detsim.tests.jvm.ProcessResult;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -16,15 +27,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.opentest4j.ValueWrapper;
 
 /** Where the agent keeps the JDK's classes that it has rewritten, seen from JVMs of their own. */
 @Tag("slow")
 class CacheJvmTest {
     private static final String HELLO = "hello true [5, 4, 3, 2, 1]\n";
     private static final String OWN = "detsim-" + System.getProperty("user.name");
+    private static final String RACE_HOOKS = "-Ddev.detsim.seesRaces=true";
     private static final String LOADED = "loaded.txt";
 
-    /** Holds the cache of a first start. */
+    /** Holds the cache of a first start, which had the race detector's hooks. */
     @TempDir
     static Path first;
 
@@ -35,7 +48,8 @@ class CacheJvmTest {
     static void anUnusableHomeMeansAnotherPlaceAndNoWord() throws Exception {
         Path file = Files.createFile(first.resolve("file"));
         assertEnds(AgentJvms.jvm(Hello.class, "").environment(Map.of("XDG_CACHE_HOME", file.toString()))
-                .options("-Djava.io.tmpdir=" + first, "-Xlog:class+load:file=" + first.resolve(LOADED)).run(), 0,
+                .options("-Djava.io.tmpdir=" + first, "-Xlog:class+load:file=" + first.resolve(LOADED), RACE_HOOKS)
+                .run(), 0,
                 HELLO);
         assertThat(onlyCache(first.resolve(OWN))).exists();
     }
@@ -48,12 +62,64 @@ class CacheJvmTest {
     }
 
     @Test
-    void theCacheIsMadeOnceAndThenUsed() throws Exception {
+    void theCacheIsMadeOnceAndThenUsedWithAndWithoutRaceHooks() throws Exception {
         withCache();
         byte[] made = Files.readAllBytes(onlyCache(temporary));
+        assertEnds(AgentJvms.jvm(Hello.class, "cache=" + temporary).options(RACE_HOOKS).run(), 0, HELLO);
         assertThat(hello("cache=" + temporary + ",debug").output()).contains("classes in " + temporary)
-                .doesNotContain("cache created", "the cache has other code");
-        assertThat(onlyCache(temporary)).hasBinaryContent(made);
+                .doesNotContain("cache created", "the cache has other code", "damaged");
+        byte[] later = Files.readAllBytes(onlyCache(temporary));
+        assertThat(Arrays.copyOf(later, made.length)).isEqualTo(made);
+        // A later JVM can load other classes, such as those that print the debug messages.
+        assertThat(names(Arrays.copyOfRange(later, made.length, later.length))).noneMatch(names(made)::contains);
+    }
+
+    /** The JVM loads the class while it rewrites another, and then ends as if it were killed. */
+    @Test
+    void aClassIsRewrittenWhenItIsFirstUsedAndSurvivesAKill() throws Exception {
+        withCache();
+        String calendar = "java/util/GregorianCalendar";
+        assertThat(names(Files.readAllBytes(onlyCache(temporary)))).contains("java/lang/Thread")
+                .doesNotContain(calendar);
+        Path classFile = Files.write(temporary.resolve("class"),
+                Objects.requireNonNull(ClassFileReader.read(ValueWrapper.class)));
+
+        assertEnds(AgentJvms.plainJvm(NestedLoads.class, classFile.toString())
+                .options("-javaagent:" + AgentJvms.JAR + "=statics=on,cache=" + temporary, RACE_HOOKS).run(), 0,
+                "class java.util.GregorianCalendar null\n");
+
+        try (Stream<Path> files = Files.list(temporary)) {
+            List<String> names = new ArrayList<>();
+            for (Path file : files.filter(each -> each.toString().endsWith(".cache")).toList()) {
+                names.addAll(names(Files.readAllBytes(file)));
+            }
+            assertThat(names).contains(calendar).anyMatch(name -> name.startsWith("org/opentest4j/ValueWrapper"));
+        }
+    }
+
+    @Test
+    void theRewriterNeedsNoClassThatTheFirstStartHasNotStored() throws Exception {
+        assertRewriterNeedsOnlyStoredClasses(RACE_HOOKS);
+    }
+
+    /** The first start was that of another JVM, which had no need for the classes that a verification loads. */
+    @Test
+    void aJvmThatVerifiesTheJdkStoresMoreClassesAtItsStart() throws Exception {
+        assertRewriterNeedsOnlyStoredClasses("-Xverify:all");
+    }
+
+    private void assertRewriterNeedsOnlyStoredClasses(String option) throws Exception {
+        withCache();
+        List<String> names = new ArrayList<>();
+        JdkClasses.visit(JdkImage.running(),
+                module -> ModuleLayer.boot().findModule(module).filter(CachedModules::contains).isPresent(),
+                (name, _) -> names.add(name));
+        assertThat(names).hasSizeGreaterThan(10_000);
+        Path list = Files.writeString(temporary.resolve("names"), String.join("\n", names));
+
+        assertEnds(AgentJvms.plainJvm(RewriteAll.class, list.toString())
+                .options("-javaagent:" + AgentJvms.JAR + "=statics=off,cache=" + temporary, option).run(), 0,
+                "[]\n");
     }
 
     @Test
@@ -61,10 +127,13 @@ class CacheJvmTest {
         withCache();
         byte[] good = Files.readAllBytes(onlyCache(temporary));
         byte[] bad = good.clone();
-        bad[bad.length / 2] ^= 1;
+        // The rewriter cannot run without this class.
+        String damaged = ".java/util/concurrent/ConcurrentHashMap";
+        byte[] value = Objects.requireNonNull(values(good).get(damaged));
+        bad[new String(good, ISO_8859_1).indexOf(new String(value, ISO_8859_1)) + value.length / 2] ^= 1;
         Files.write(onlyCache(temporary), bad);
-        assertEnds(hello("cache=" + temporary), 0, HELLO);
-        assertThat(onlyCache(temporary)).hasBinaryContent(good);
+        assertEnds(AgentJvms.jvm(Hello.class, "cache=" + temporary).options(RACE_HOOKS).run(), 0, HELLO);
+        assertThat(values(Files.readAllBytes(onlyCache(temporary))).get(damaged)).isEqualTo(value);
     }
 
     @Test
@@ -92,6 +161,23 @@ class CacheJvmTest {
         Path file = Files.createFile(temporary.resolve(OWN));
         assertEnds(AgentJvms.jvm(Hello.class, "").environment(Map.of("XDG_CACHE_HOME", file.toString()))
                 .options("-Djava.io.tmpdir=" + temporary, archive).run(), 0, HELLO);
+    }
+
+    private static Set<String> names(byte[] file) {
+        return values(file).keySet();
+    }
+
+    /** Returns the last value of each name in a cache file whose lengths are intact. */
+    private static Map<String, byte[]> values(byte[] file) {
+        Map<String, byte[]> values = new TreeMap<>();
+        for (ByteBuffer in = ByteBuffer.wrap(file); in.hasRemaining();) {
+            in.position(in.position() + Long.BYTES);
+            byte[] name = new byte[in.getInt()];
+            byte[] value = new byte[in.getInt()];
+            in.get(name).get(value);
+            values.put(new String(name, ISO_8859_1), value);
+        }
+        return values;
     }
 
     private void withCache() throws IOException {

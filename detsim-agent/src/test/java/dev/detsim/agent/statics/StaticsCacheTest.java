@@ -31,7 +31,6 @@ class StaticsCacheTest {
                 new StaticsRewriter.Rewritten(new byte[] {4}, new byte[] {5, 6}, List.of(), SITES));
         cache.put("a/Plain", ORIGINAL, Set.of(), fingerprints::get,
                 new StaticsRewriter.Rewritten(null, null, List.of(), ""));
-        cache.store();
     }
 
     private StaticsCache open(String digest) {
@@ -42,6 +41,7 @@ class StaticsCacheTest {
         return open("build").find("a/Child", classFile, fingerprints::get);
     }
 
+    /** The first JVM has not called {@code store}, as if it had been killed. */
     @Test
     void theNextJvmFindsWhatWasStored() {
         StaticsCache.Entry found = find(ORIGINAL);
@@ -51,6 +51,27 @@ class StaticsCacheTest {
         StaticsCache.Entry plain = open("build").find("a/Plain", ORIGINAL, fingerprints::get);
         assertThat(plain.classFile()).isNull();
         assertThat(log).isEmpty();
+    }
+
+    @Test
+    void aRunningJvmFindsWhatAnotherHasRewrittenMeanwhile() {
+        StaticsCache running = open("build");
+        open("build").put("a/New", ORIGINAL, Set.of(), fingerprints::get,
+                new StaticsRewriter.Rewritten(new byte[] {9}, null, List.of(), ""));
+        assertThat(running.find("a/New", ORIGINAL, fingerprints::get).classFile()).containsExactly(9);
+    }
+
+    @Test
+    void editsDoNotMakeTheFileGrow() throws IOException {
+        List<Long> sizes = new ArrayList<>();
+        for (byte edit = 0; edit < 20; edit++) {
+            StaticsCache cache = open("build");
+            cache.put("a/Edited", new byte[] {edit}, Set.of(), fingerprints::get,
+                    new StaticsRewriter.Rewritten(new byte[100_000], null, List.of(), ""));
+            cache.store();
+            sizes.add(Files.size(file()));
+        }
+        assertThat(sizes).allMatch(size -> size < 400_000);
     }
 
     @Test
@@ -112,32 +133,33 @@ class StaticsCacheTest {
     }
 
     @Test
-    void aDamagedFileStartsAnewAndSaysSo() throws IOException {
+    void aDamagedEntryIsNotFoundAndSaysSo() throws IOException {
         Path file = file();
         byte[] bytes = Files.readAllBytes(file);
         bytes[bytes.length / 2] ^= 1;
         Files.write(file, bytes);
-        assertThat(open("build").size()).isZero();
+        assertThat(find(ORIGINAL)).isNull();
         assertThat(log).singleElement().asString().contains("is damaged").contains(file.toString());
     }
 
     @Test
-    void aFileThatIsCutOffStartsAnew() throws IOException {
+    void anEntryThatIsCutOffIsNotFound() throws IOException {
         Path file = file();
         byte[] bytes = Files.readAllBytes(file);
         for (int length : new int[] {0, 5, 8, 9, bytes.length - 1}) {
             Files.write(file, java.util.Arrays.copyOf(bytes, length));
-            assertThat(open("build").size()).isZero();
+            assertThat(open("build").find("a/Plain", ORIGINAL, fingerprints::get)).isNull();
+            assertThat(open("build").size()).isEqualTo(length == bytes.length - 1 ? 1 : 0);
         }
     }
 
     @Test
     void whatCannotBeStoredIsSaid() throws IOException {
         StaticsCache cache = open("build");
-        cache.put("a/New", ORIGINAL, Set.of(), fingerprints::get,
-                new StaticsRewriter.Rewritten(null, null, List.of(), ""));
         Files.delete(file());
         Files.delete(directory);
+        cache.put("a/New", ORIGINAL, Set.of(), fingerprints::get,
+                new StaticsRewriter.Rewritten(null, null, List.of(), ""));
         cache.store();
         assertThat(log).singleElement().asString().contains("not stored");
         Files.createDirectory(directory);

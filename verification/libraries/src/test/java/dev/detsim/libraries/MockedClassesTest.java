@@ -11,10 +11,15 @@ import static org.mockito.Mockito.withSettings;
 import dev.detsim.RunResult;
 import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.Worlds;
+import java.io.FileOutputStream;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.attribute.SourceFileAttribute;
+import java.lang.constant.ClassDesc;
 import java.time.Year;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -141,6 +146,22 @@ class MockedClassesTest {
                 assertThat(construction.constructed()).hasSize(1);
             }
         });
+    }
+
+    /** The agent stores the class at once. Its source file makes sure that no cache has it. */
+    @Test
+    void loadingAClassCallsNoMockedConstructor() {
+        byte[] classFile = ClassFile.of().build(ClassDesc.of("app.Fresh"),
+                type -> type.with(SourceFileAttribute.of(UUID.randomUUID() + ".java")));
+        var loader = new ClassLoader() {
+            Class<?> define() {
+                return defineClass("app.Fresh", classFile, 0, classFile.length);
+            }
+        };
+        try (var streams = mockConstruction(FileOutputStream.class)) {
+            assertThat(loader.define().getName()).isEqualTo("app.Fresh");
+            assertThat(streams.constructed()).isEmpty();
+        }
     }
 
     @Test

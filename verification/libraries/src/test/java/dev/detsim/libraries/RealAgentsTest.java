@@ -6,9 +6,18 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.run.RewriteGaps;
 import dev.detsim.core.run.Worlds;
 import dev.detsim.tests.jvm.AnotherJvm;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -45,6 +54,32 @@ class RealAgentsTest {
         assertThat(run("-javaagent:target/agents/blockhound.jar", isFirst,
                 List.of("-XX:+AllowRedefinitionToAddDeleteMethods")))
                 .contains("passed, replays: true", "BlockHound sees no blocking call").doesNotContain("[Byte Buddy]");
+    }
+
+    /** Loads a JDK class outside a simulation, on a thread that must not block. */
+    static final class NonBlockingLoad {
+        private NonBlockingLoad() {
+        }
+
+        public static void main(String[] args) throws Exception {
+            Object builder = Class.forName("reactor.blockhound.BlockHound").getMethod("builder").invoke(null);
+            Predicate<Thread> isNonBlocking = thread -> thread.getName().equals("loop");
+            UnaryOperator<Predicate<Thread>> only = _ -> isNonBlocking;
+            builder.getClass().getMethod("nonBlockingThreadPredicate", Function.class).invoke(builder, only);
+            builder.getClass().getMethod("install").invoke(builder);
+            var load = new FutureTask<>(() -> Class.forName("java.util.concurrent.ConcurrentSkipListSet", false, null));
+            new Thread(load, "loop").start();
+            System.out.println(load.get().getSimpleName() + " " + Worlds.run(RunOptions.of(1), _ -> {}).failure());
+        }
+    }
+
+    @Test
+    void theAgentWritesNoFileOnAThreadThatBlockHoundWatches(@TempDir Path cache) throws Exception {
+        assertThat(AnotherJvm.of(NonBlockingLoad.class)
+                .options(AnotherJvm.detsimAgent(), "-XX:+AllowRedefinitionToAddDeleteMethods")
+                .classPath(System.getProperty("java.class.path") + File.pathSeparator + "target/agents/blockhound.jar")
+                .environment(Map.of("DETSIM_AGENT_CACHE", cache.toString())).run().succeeded())
+                .contains("ConcurrentSkipListSet Optional.empty");
     }
 
     @ParameterizedTest

@@ -55,6 +55,7 @@ final class RememberedFiles {
         var files = new RememberedFiles(readers, System.getProperty("java.class.path"));
         // The listeners also run while a class is loaded, and must then find their own classes ready.
         files.read(System.getProperty("java.home"));
+        FileVersions.content(Path.of(System.getProperty("java.home"), "conf", "security", "java.security"));
         FileVersions.listing(Path.of(System.getProperty("java.home")));
         ProjectScope.watchFiles(files::read, files::listed, files::written);
         return files;

@@ -5,7 +5,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Sides with the agent, whose caches are their own: the first JVM of all, which rewrites the JDK, is none of those measured. */
+/** Sides with the agent, whose caches are their own: the first JVM of all, which fills the cache, is none of those measured. */
 record Agents(Path jar, Path cache) {
     /** Has the agent rewrite the JDK. */
     static Agents prepare(Path jar) throws IOException, InterruptedException {

@@ -12,10 +12,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.spi.CharsetProvider;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.GregorianCalendar;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -78,16 +81,22 @@ class EmptyCacheTest {
         }
     }
 
-    /** Prints the result and the hash of two seeds. */
+    /** Prints the result and the hash of two seeds, and of the first one again. Their threads are the first to use some JDK classes. */
     static final class TwoSeeds {
         private TwoSeeds() {
         }
 
         public static void main(String[] args) {
-            for (int seed = 0; seed < 2; seed++) {
+            for (int seed : new int[] {0, 1, 0}) {
                 var run = Simulator.seed(seed).run(_ -> {
                     assertThat(Charset.isSupported("Tickets")).isTrue();
                     assertThat(Tickets.LAST.incrementAndGet()).isOne();
+                    var queue = new PriorityBlockingQueue<Long>();
+                    Runnable task =
+                            () -> queue.add(new GregorianCalendar().getTimeInMillis() + new Object().hashCode());
+                    Thread.ofVirtual().start(task);
+                    new Thread(task).start();
+                    Thread.sleep((queue.take() + queue.take()) % 1000);
                 });
                 System.out.println(run.failure() + " " + run.hash());
             }
@@ -112,7 +121,7 @@ class EmptyCacheTest {
     }
 
     @Test
-    void seedsAreTheSameWithAnEmptyAndAFilledCache() throws Exception {
+    void seedsAreTheSameWithAnEmptyAFilledAndAPartlyFilledCache() throws Exception {
         for (var provider : Map.of(CharsetProvider.class, Charsets.class, URLStreamHandlerProvider.class,
                 Handlers.class).entrySet()) {
             register(provider.getKey().getName(), provider.getValue());
@@ -120,8 +129,20 @@ class EmptyCacheTest {
 
         var withEmptyCache = run(TwoSeeds.class);
 
-        assertThat(withEmptyCache).hasSize(2).allMatch(line -> line.startsWith("Optional.empty"));
+        assertThat(withEmptyCache).hasSize(3).allMatch(line -> line.startsWith("Optional.empty"))
+                .endsWith(withEmptyCache.getFirst());
         assertThat(run(TwoSeeds.class)).isEqualTo(withEmptyCache);
+        cutOffTheLastTenthOfEachFile();
+        assertThat(run(TwoSeeds.class)).isEqualTo(withEmptyCache);
+    }
+
+    private void cutOffTheLastTenthOfEachFile() throws IOException {
+        try (var files = Files.list(directory.resolve("cache"))) {
+            for (Path file : files.toList()) {
+                byte[] bytes = Files.readAllBytes(file);
+                Files.write(file, Arrays.copyOf(bytes, bytes.length - bytes.length / 10));
+            }
+        }
     }
 
     private void register(String service, Class<?> provider) throws IOException {

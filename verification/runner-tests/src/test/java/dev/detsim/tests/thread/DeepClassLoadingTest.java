@@ -38,6 +38,16 @@ class DeepClassLoadingTest {
     }
 
     @Test
+    void aJdkClassThatIsNotInTheCacheNeedsNoMoreStackThanOthers(@TempDir Path ownCache) throws Exception {
+        var environment = Map.of("DETSIM_AGENT_CACHE", ownCache.toString());
+        // The second JVM finds all other classes in the cache, and so has not loaded the rewriter.
+        AnotherJvm.of(Uncached.class, "java.lang.String").withAgent().environment(environment).run().succeeded();
+        assertThat(AnotherJvm.of(Uncached.class, "java.util.GregorianCalendar").withAgent()
+                .options("-XX:CompileCommand=quiet", "-XX:CompileCommand=exclude,*::atTheEnd")
+                .environment(environment).run().succeeded()).containsExactly("Optional.empty");
+    }
+
+    @Test
     void aJdkClassThatTheAgentHasMissedFailsTheRun() throws Exception {
         assertThat(outputOf(LoadedByTheJdk.class)).contains("no simulation can run", "the stack overflowed")
                 .doesNotContain("passed");
@@ -117,6 +127,14 @@ class DeepClassLoadingTest {
 
         private static void assertVirtual(LongSupplier clock) {
             assertThat(clock.getAsLong() - System.currentTimeMillis()).isBetween(-1_000L, 0L);
+        }
+    }
+
+    static final class Uncached {
+        public static void main(String[] args) {
+            System.out.println(Simulator.seed(0)
+                    .run(_ -> atTheEnd(() -> Class.forName(args[0], false, ClassLoader.getSystemClassLoader())))
+                    .failure());
         }
     }
 

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A table by classes has one order, whenever and why ever a JVM has loaded them. */
 class HashesOfClassesTest {
-    /** The first JVM rewrites the JDK, and loads more for that than the second, which finds it done. */
+    /** The first JVM creates the cache, and loads more for that than the second, which finds it done. */
     @Tag("slow")
     @Test
     void theFirstJvmOnAMachineIsAsTheNext(@TempDir Path cache) throws Exception {

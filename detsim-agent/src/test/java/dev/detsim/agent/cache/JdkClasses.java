@@ -32,12 +32,6 @@ public final class JdkClasses {
         }
     }
 
-    /** Whether the JDK comes with an archive of classes that have been hashed: those of JDK 27 have not. */
-    static boolean hasArchive() {
-        return Runtime.version().feature() < 27
-                && Files.exists(Path.of(System.getProperty("java.home"), "lib", "server", "classes.jsa"));
-    }
-
     private static void visitModule(Path module, Visitor visitor) throws IOException {
         try (Stream<Path> files = Files.walk(module)) {
             for (Path file : (Iterable<Path>) files::iterator) {
