@@ -143,7 +143,7 @@ class MocksInADaemonTest {
 
         @Simulation(seed = 0)
         void addsATransformer() {
-            var _ = mock(Stock.class);
+            assertThat(mock(Stock.class).size()).isZero();
             ByteBuddyAgent.getInstrumentation().addTransformer(new ClassFileTransformer() {
             });
         }
