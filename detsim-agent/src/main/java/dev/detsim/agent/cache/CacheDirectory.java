@@ -103,12 +103,17 @@ public record CacheDirectory(Optional<Path> path) {
     /** Reads the cache for the running JDK, which is empty if there is no file. */
     public JdkCache open(long agentDigest, boolean hasRaceHooks, Consumer<String> log) throws IOException {
         CacheKey key = CacheKey.of(agentDigest);
-        var file =
-                new CacheFile(path.map(directory -> directory.resolve(key.fileName())).orElse(null), key.text(), log);
-        var cache = new JdkCache(file, hasRaceHooks, Linking.running());
+        CacheFile plain = file(key, "", log);
+        CacheFile file = hasRaceHooks ? file(key, "-races", log) : plain;
+        var cache = new JdkCache(file, hasRaceHooks ? plain : null, Linking.running());
         cache.refresh();
         file.compact();
         return cache;
+    }
+
+    private CacheFile file(CacheKey key, String variant, Consumer<String> log) {
+        return new CacheFile(path.map(directory -> directory.resolve(key.fileName(variant))).orElse(null),
+                key.text() + variant, log);
     }
 
     /** Checks that the JDK has all that detsim needs, and adds the hashes of its archive to a cache that lacks them. */

@@ -18,8 +18,8 @@ record CacheKey(String text) {
                 HexFormat.of().toHexDigits(agentDigest)));
     }
 
-    String fileName() {
-        return "jdk-" + Runtime.version().feature() + "-" + HexFormat.of().toHexDigits(hash()) + ".cache";
+    String fileName(String variant) {
+        return "jdk-" + Runtime.version().feature() + "-" + HexFormat.of().toHexDigits(hash()) + variant + ".cache";
     }
 
     private long hash() {

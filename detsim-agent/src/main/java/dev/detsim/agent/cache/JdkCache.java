@@ -12,32 +12,29 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The classes of one JDK build that one build of the agent has rewritten so far. JVMs with and without the race detector's hooks share the
- * file. Those with the hooks store both forms of a class, because one is made from the other.
+ * The classes of one JDK build that one build of the agent has rewritten so far. A JVM keeps its whole file on the heap, so the classes with the
+ * race detector's hooks have a file of their own. A JVM with those hooks appends to both files, because one form is made from the other.
  */
 public final class JdkCache implements CacheFile.Reader {
-    /** The prefix of the records of JVMs with the race detector's hooks. No class name has it, or one of the other two names. */
-    private static final String WITH_RACE_HOOKS = ".";
+    /** No class has this name, or one with the next prefix. */
     private static final String HASHES = ";hashes";
     /** The prefix of the lists of startup classes, one for each kind of {@link Linking}. */
     private static final String STARTUP = ";startup ";
 
     private final CacheFile file;
-    private final boolean hasRaceHooks;
+    /** The cache without the race detector's hooks, which is only written; null if this is that cache. */
+    private final @Nullable JdkCache plain;
     private final String startupName;
-    private final Map<String, JdkClass> plain = new ConcurrentHashMap<>(4096);
-    /** The classes in the form that this JVM uses. */
-    private final Map<String, JdkClass> classes;
-    /** The classes that are not in the file yet, by the names of their records. */
+    private final Map<String, JdkClass> classes = new ConcurrentHashMap<>(4096);
+    /** The classes that are not in the file yet. */
     private final Map<String, JdkClass> unsaved = new ConcurrentHashMap<>();
     private volatile long @Nullable [] hashes;
     private volatile String @Nullable [] startupClasses;
 
-    JdkCache(CacheFile file, boolean hasRaceHooks, Linking linking) {
+    JdkCache(CacheFile file, @Nullable CacheFile ofPlain, Linking linking) {
         this.file = file;
-        this.hasRaceHooks = hasRaceHooks;
+        this.plain = ofPlain == null ? null : new JdkCache(ofPlain, null, linking);
         this.startupName = STARTUP + linking.name();
-        this.classes = hasRaceHooks ? new ConcurrentHashMap<>(4096) : plain;
     }
 
     @Override
@@ -49,16 +46,12 @@ public final class JdkCache implements CacheFile.Reader {
                 read[i] = value.getLong();
             }
             hashes = read;
-        } else if (name.contains(STARTUP)) {
-            if (name.endsWith(startupName) && name.startsWith(WITH_RACE_HOOKS) == hasRaceHooks) {
-                byte[] names = new byte[value.remaining()];
-                value.get(names);
-                startupClasses = new String(names, UTF_8).split(";", -1);
-            }
-        } else if (!name.startsWith(WITH_RACE_HOOKS)) {
-            plain.put(name, new JdkClass(value));
-        } else if (hasRaceHooks) {
-            classes.put(name.substring(WITH_RACE_HOOKS.length()), new JdkClass(value));
+        } else if (name.equals(startupName)) {
+            byte[] names = new byte[value.remaining()];
+            value.get(names);
+            startupClasses = new String(names, UTF_8).split(";", -1);
+        } else if (!name.startsWith(STARTUP)) {
+            classes.putIfAbsent(name, new JdkClass(value));
         }
     }
 
@@ -74,11 +67,11 @@ public final class JdkCache implements CacheFile.Reader {
 
     /** Adds a class without the race detector's hooks, and in the form that this JVM uses. Does no I/O. */
     public void put(String name, JdkClass withoutRaceHooks, JdkClass used) {
-        if (plain.putIfAbsent(name, withoutRaceHooks) == null) {
-            unsaved.put(name, withoutRaceHooks);
-        }
-        if (hasRaceHooks && classes.putIfAbsent(name, used) == null) {
-            unsaved.put(WITH_RACE_HOOKS.concat(name), used);
+        if (classes.putIfAbsent(name, used) == null) {
+            unsaved.put(name, used);
+            if (plain != null) {
+                plain.unsaved.put(name, withoutRaceHooks);
+            }
         }
     }
 
@@ -88,6 +81,13 @@ public final class JdkCache implements CacheFile.Reader {
             return;
         }
         refresh();
+        appendUnsaved();
+        if (plain != null) {
+            plain.appendUnsaved();
+        }
+    }
+
+    private void appendUnsaved() {
         Map<String, byte[]> values = new LinkedHashMap<>();
         for (String name : new ArrayList<>(unsaved.keySet())) {
             JdkClass added = unsaved.remove(name);
@@ -109,8 +109,8 @@ public final class JdkCache implements CacheFile.Reader {
         store();
         byte[] value = String.join(";", names).getBytes(UTF_8);
         file.append(startupName, value);
-        if (hasRaceHooks) {
-            file.append(WITH_RACE_HOOKS + startupName, value);
+        if (plain != null) {
+            plain.file.append(startupName, value);
         }
     }
 
@@ -133,6 +133,9 @@ public final class JdkCache implements CacheFile.Reader {
             value.putLong(hash);
         }
         file.append(HASHES, value.array());
+        if (plain != null) {
+            plain.putHashes(read);
+        }
     }
 
     /** Returns the number of classes. */

@@ -22,7 +22,10 @@ class JdkCacheTest {
     }
 
     private JdkCache open(boolean hasRaceHooks, Linking linking) {
-        var cache = new JdkCache(new CacheFile(directory.resolve("file"), "key", _ -> {}), hasRaceHooks, linking);
+        var plain = new CacheFile(directory.resolve("file"), "key", _ -> {});
+        var cache =
+                hasRaceHooks ? new JdkCache(new CacheFile(directory.resolve("races"), "key", _ -> {}), plain, linking)
+                        : new JdkCache(plain, null, linking);
         cache.refresh();
         return cache;
     }
@@ -51,6 +54,17 @@ class JdkCacheTest {
             assertThat(next.hashes()).containsExactly(1, 2);
             assertThat(next.size()).isOne();
         });
+    }
+
+    /** Each JVM keeps its whole file on the heap. */
+    @Test
+    void neitherFileHasTheOtherForm() {
+        int size = 10_000;
+        JdkCache cache = open(true);
+        cache.put("a/A", JdkClass.of(ORIGINAL, new byte[size]), JdkClass.of(ORIGINAL, new byte[size]));
+        cache.store();
+
+        assertThat(directory.toFile().listFiles()).hasSize(2).allMatch(file -> file.length() / size == 1);
     }
 
     @Test

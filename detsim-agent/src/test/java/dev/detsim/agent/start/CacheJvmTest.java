@@ -51,7 +51,7 @@ class CacheJvmTest {
                 .options("-Djava.io.tmpdir=" + first, "-Xlog:class+load:file=" + first.resolve(LOADED), RACE_HOOKS)
                 .run(), 0,
                 HELLO);
-        assertThat(onlyCache(first.resolve(OWN))).exists();
+        assertThat(caches(first.resolve(OWN))).hasSize(2);
     }
 
     /** A logger would load the project's logging library too early to be rewritten, so the first JVM's runs would differ from all others. */
@@ -64,14 +64,17 @@ class CacheJvmTest {
     @Test
     void theCacheIsMadeOnceAndThenUsedWithAndWithoutRaceHooks() throws Exception {
         withCache();
-        byte[] made = Files.readAllBytes(onlyCache(temporary));
         assertEnds(AgentJvms.jvm(Hello.class, "cache=" + temporary).options(RACE_HOOKS).run(), 0, HELLO);
         assertThat(hello("cache=" + temporary + ",debug").output()).contains("classes in " + temporary)
                 .doesNotContain("cache created", "the cache has other code", "damaged");
-        byte[] later = Files.readAllBytes(onlyCache(temporary));
-        assertThat(Arrays.copyOf(later, made.length)).isEqualTo(made);
-        // A later JVM can load other classes, such as those that print the debug messages.
-        assertThat(names(Arrays.copyOfRange(later, made.length, later.length))).noneMatch(names(made)::contains);
+
+        for (Path cache : caches(first.resolve(OWN))) {
+            byte[] made = Files.readAllBytes(cache);
+            byte[] later = Files.readAllBytes(temporary.resolve(cache.getFileName()));
+            assertThat(Arrays.copyOf(later, made.length)).isEqualTo(made);
+            // A later JVM can load other classes, such as those that print the debug messages.
+            assertThat(names(Arrays.copyOfRange(later, made.length, later.length))).noneMatch(names(made)::contains);
+        }
     }
 
     /** The JVM loads the class while it rewrites another, and then ends as if it were killed. */
@@ -79,7 +82,7 @@ class CacheJvmTest {
     void aClassIsRewrittenWhenItIsFirstUsedAndSurvivesAKill() throws Exception {
         withCache();
         String calendar = "java/util/GregorianCalendar";
-        assertThat(names(Files.readAllBytes(onlyCache(temporary)))).contains("java/lang/Thread")
+        assertThat(names(Files.readAllBytes(raceCache(temporary)))).contains("java/lang/Thread")
                 .doesNotContain(calendar);
         Path classFile = Files.write(temporary.resolve("class"),
                 Objects.requireNonNull(ClassFileReader.read(ValueWrapper.class)));
@@ -88,13 +91,11 @@ class CacheJvmTest {
                 .options("-javaagent:" + AgentJvms.JAR + "=statics=on,cache=" + temporary, RACE_HOOKS).run(), 0,
                 "class java.util.GregorianCalendar null\n");
 
-        try (Stream<Path> files = Files.list(temporary)) {
-            List<String> names = new ArrayList<>();
-            for (Path file : files.filter(each -> each.toString().endsWith(".cache")).toList()) {
-                names.addAll(names(Files.readAllBytes(file)));
-            }
-            assertThat(names).contains(calendar).anyMatch(name -> name.startsWith("org/opentest4j/ValueWrapper"));
+        List<String> names = new ArrayList<>();
+        for (Path file : caches(temporary)) {
+            names.addAll(names(Files.readAllBytes(file)));
         }
+        assertThat(names).contains(calendar).anyMatch(name -> name.startsWith("org/opentest4j/ValueWrapper"));
     }
 
     @Test
@@ -125,15 +126,15 @@ class CacheJvmTest {
     @Test
     void aDamagedCacheIsMadeAgainWithoutAWord() throws Exception {
         withCache();
-        byte[] good = Files.readAllBytes(onlyCache(temporary));
+        byte[] good = Files.readAllBytes(raceCache(temporary));
         byte[] bad = good.clone();
         // The rewriter cannot run without this class.
-        String damaged = ".java/util/concurrent/ConcurrentHashMap";
+        String damaged = "java/util/concurrent/ConcurrentHashMap";
         byte[] value = Objects.requireNonNull(values(good).get(damaged));
         bad[new String(good, ISO_8859_1).indexOf(new String(value, ISO_8859_1)) + value.length / 2] ^= 1;
-        Files.write(onlyCache(temporary), bad);
+        Files.write(raceCache(temporary), bad);
         assertEnds(AgentJvms.jvm(Hello.class, "cache=" + temporary).options(RACE_HOOKS).run(), 0, HELLO);
-        assertThat(values(Files.readAllBytes(onlyCache(temporary))).get(damaged)).isEqualTo(value);
+        assertThat(values(Files.readAllBytes(raceCache(temporary))).get(damaged)).isEqualTo(value);
     }
 
     @Test
@@ -181,19 +182,23 @@ class CacheJvmTest {
     }
 
     private void withCache() throws IOException {
-        Path cache = onlyCache(first.resolve(OWN));
-        Files.copy(cache, temporary.resolve(cache.getFileName()));
+        for (Path cache : caches(first.resolve(OWN))) {
+            Files.copy(cache, temporary.resolve(cache.getFileName()));
+        }
     }
 
     private ProcessResult hello(String arguments) throws IOException, InterruptedException {
         return AgentJvms.jvm(Hello.class, arguments).run();
     }
 
-    private static Path onlyCache(Path directory) throws IOException {
+    private static Path raceCache(Path directory) throws IOException {
+        return caches(directory).stream().filter(file -> file.toString().endsWith("-races.cache")).findAny()
+                .orElseThrow();
+    }
+
+    private static List<Path> caches(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            List<Path> caches = files.filter(file -> file.toString().endsWith(".cache")).toList();
-            assertThat(caches).hasSize(1);
-            return caches.getFirst();
+            return files.filter(file -> file.toString().endsWith(".cache")).toList();
         }
     }
 }
