@@ -174,7 +174,8 @@ final class JdkRewriter {
                 : relevance.concernsApplication(name, original);
         ClassRewriter.JdkForms forms = rewriter.rewriteJdk(name, original, isConcerned);
         JdkClass used = JdkClass.of(original, forms.used());
-        cache.put(name, JdkClass.of(original, forms.withoutRaceHooks()), used);
+        byte[] plain = forms.withoutRaceHooks();
+        cache.put(name, plain == forms.used() ? used : JdkClass.of(original, plain), used);
         return used;
     }
 }
