@@ -62,5 +62,10 @@ public enum FaultKind {
      * HTTP/1.1 calls from or to a node get 429 or 503 before they have taken effect, or 504 afterwards. A database server aborts transactions with a
      * deadlock error or a serialization failure. {@link Faults#swarm} leaves it out.
      */
-    ERROR_REPLY
+    ERROR_REPLY,
+    /**
+     * The {@linkplain CustomFault faults that a test defines}. Passing them to {@link Sim#faults} enables them, so name this kind only to inject
+     * nothing else, with {@link Faults#only}.
+     */
+    CUSTOM
 }

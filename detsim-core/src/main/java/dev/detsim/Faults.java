@@ -53,14 +53,14 @@ public record Faults(Set<FaultKind> kinds, Duration meanQuiet, Duration meanFaul
     }
 
     /**
-     * All kinds but {@link FaultKind#DISK_ERROR}, {@link FaultKind#SLOW_STATEMENT}, {@link FaultKind#ROLLING_RESTART} and
+     * All built-in kinds but {@link FaultKind#DISK_ERROR}, {@link FaultKind#SLOW_STATEMENT}, {@link FaultKind#ROLLING_RESTART} and
      * {@link FaultKind#ERROR_REPLY}; quiet windows of 400 ms and faults of 600 ms on average; a {@link #MAJORITY} stays up.
      */
     public static Faults swarm() {
         return new Faults(
                 new DefaultKinds(EnumSet.complementOf(
                         EnumSet.of(FaultKind.DISK_ERROR, FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART,
-                                FaultKind.ERROR_REPLY))),
+                                FaultKind.ERROR_REPLY, FaultKind.CUSTOM))),
                 Duration.ofMillis(400), Duration.ofMillis(600), MAJORITY, LongOutages.IN_WORKLOADS);
     }
 

@@ -86,10 +86,14 @@ public interface Sim {
      */
     void faults(Faults faults, List<Node> targets);
 
+    /** Does the same, and also injects faults that the test defines. They have the pace of {@code faults}. */
+    void faults(Faults faults, List<Node> targets, CustomFault... custom);
+
     /**
      * Ends the faults that are drawn, and all of the network: nodes that the nemesis killed start again, and paused ones go on. What the
      * test killed by hand stays dead, and a disk that it broke stays broken. If a random fault has delayed all packets to or from a node,
-     * this method waits until they have arrived.
+     * this method waits until they have arrived. It also waits for the end of each {@link CustomFault}, and throws an {@link AssertionError} if
+     * that takes five minutes, or half of the time that the test has left.
      */
     void heal();
 

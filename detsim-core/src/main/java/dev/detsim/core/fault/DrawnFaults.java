@@ -189,6 +189,7 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
             case CLOCK_JUMP -> new FaultEvent(kind, time, duration, some(1), jump());
             case BANDWIDTH -> new FaultEvent(kind, time, duration, List.of(), 20 + draws.below(181));
             case BRIDGE, MAJORITIES_RING, ROLLING_RESTART -> new FaultEvent(kind, time, duration, shuffled(), 0);
+            case CUSTOM -> throw new IllegalArgumentException("custom faults have their own timelines");
         };
     }
 

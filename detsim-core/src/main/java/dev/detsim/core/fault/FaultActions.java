@@ -100,7 +100,7 @@ public final class FaultActions {
             case SLOW_STATEMENT ->
                 chosen(e).get(0).statements().orElseThrow().stall(e.strength(), nanos, () -> statements.below(100));
             case ERROR_REPLY -> effects.calls.inject(e, effects.isCallerOf(e));
-            case ROLLING_RESTART -> throw new IllegalArgumentException("a rolling restart is not a single action");
+            case ROLLING_RESTART, CUSTOM -> throw new IllegalArgumentException(e.name() + " is not a single action");
         };
     }
 

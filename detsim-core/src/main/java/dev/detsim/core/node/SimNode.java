@@ -361,6 +361,11 @@ public final class SimNode implements Node {
         return supervisor.process().filter(SimProcess::alive).flatMap(process -> processes.peeks.at(process, function));
     }
 
+    /** Starts a thread in its running process. */
+    public SimThread spawn(String threadName, Runnable body) {
+        return supervisor.startThread(body, threadName);
+    }
+
     /** Returns the faults of its statements; empty unless it is a database server. */
     public Optional<StatementFaults> statements() {
         return statements;

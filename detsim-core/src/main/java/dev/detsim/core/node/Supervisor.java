@@ -165,7 +165,7 @@ final class Supervisor {
         return startThread(body, "main");
     }
 
-    private SimThread startThread(Runnable body, String threadName) {
+    SimThread startThread(Runnable body, String threadName) {
         return processes.spawnIn(current(), () -> {
             Thread t = new Thread(current().group(), body, threadName, 0, false);
             t.setDaemon(false);

@@ -44,6 +44,8 @@ final class FaultDescriptions {
             case ERROR_REPLY -> errorReply(fault, names, fault.isTimed() ? lasts : "");
             case DISK_ERROR -> strength == FaultEvent.ONCE ? "one disk read, write or fsync on " + names + " fails"
                     : strength + "% of disk reads, writes and fsyncs on " + names + " fail" + lasts;
+            case CUSTOM -> "custom fault " + fault.custom().orElseThrow() + " on " + names
+                    + (fault.duration() == 0 ? "" : lasts);
             case RESET -> "all connections of " + names + " are reset";
             case RESET_ONE_WAY -> "all connections of " + names + " are reset, but only its peers are notified";
             case SILENT_CONNECTION -> "one connection of " + names + " goes silent for good";

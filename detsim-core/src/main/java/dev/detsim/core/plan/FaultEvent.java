@@ -23,10 +23,11 @@ import java.util.Optional;
  * @param counting what {@code effect} counts
  * @param ofCall   the stall or the error, if it is the fault of a single system call
  * @param steady   the direction of the packets, if it is a slow link that delays all packets to or from one node by the same time
+ * @param custom   the name that the test has given it, if it is a custom fault
  */
 public record FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength,
         int effect, Optional<Place> place, Counting counting, Optional<CallFault> ofCall,
-        Optional<Direction> steady) implements Disturbance {
+        Optional<Direction> steady, Optional<String> custom) implements Disturbance {
     /** The strength of a disk error that fails a single call. */
     public static final int ONCE = -1;
 
@@ -51,20 +52,26 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     /** Returns a delay of all packets to or from a node, by the same number of milliseconds. */
     public static FaultEvent steadyDelay(String node, Direction direction, int millis, long at, long duration) {
         return new FaultEvent(FaultKind.SLOW_LINK, at, duration, List.of(node), millis, 0, Optional.empty(),
-                Counting.EFFECT, Optional.empty(), Optional.of(direction));
+                Counting.EFFECT, Optional.empty(), Optional.of(direction), Optional.empty());
+    }
+
+    /** Returns an occurrence of a custom fault. Its duration is the time from the return of its action to its end. */
+    public static FaultEvent custom(String name, String node, long at, long duration) {
+        return new FaultEvent(FaultKind.CUSTOM, at, duration, List.of(node), 0, 0, Optional.empty(), Counting.EFFECT,
+                Optional.empty(), Optional.empty(), Optional.of(name));
     }
 
     /** Returns a fault before an operation of one node. It lasts for so many nanoseconds, during which a disk error fails every call. */
     public static FaultEvent beforeOperation(FaultKind kind, String node, int operation, long duration) {
         int strength = kind == FaultKind.DISK_ERROR || kind == FaultKind.SLOW_STATEMENT ? 100 : 0;
         return new FaultEvent(kind, 0, duration, List.of(node), strength, operation,
-                Optional.empty(), Counting.OPERATION, Optional.empty(), Optional.empty());
+                Optional.empty(), Counting.OPERATION, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /** Returns the fault of one system call of a node, which lasts for so many nanoseconds. */
     public static FaultEvent beforeOperation(CallFault fault, String node, int operation, long duration) {
         return new FaultEvent(fault.kind(), 0, duration, List.of(node), 0, operation, Optional.empty(),
-                Counting.OPERATION, Optional.of(fault), Optional.empty());
+                Counting.OPERATION, Optional.of(fault), Optional.empty(), Optional.empty());
     }
 
     /** Returns whether it waits for a time, and not for a place or an operation. */
@@ -79,23 +86,23 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy that waits for so many of these. */
     public FaultEvent before(Counting counted, int number) {
-        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted, ofCall, steady);
+        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted, ofCall, steady, custom);
     }
 
     /** Returns a copy with another duration, in nanoseconds. */
     public FaultEvent lasting(long nanos) {
-        return new FaultEvent(kind, at, nanos, targets, strength, effect, place, counting, ofCall, steady);
+        return new FaultEvent(kind, at, nanos, targets, strength, effect, place, counting, ofCall, steady, custom);
     }
 
     /** Returns a copy of another kind. */
     public FaultEvent as(FaultKind other) {
         return new FaultEvent(other, at, duration, targets, strength, effect, place, counting, Optional.empty(),
-                Optional.empty());
+                Optional.empty(), Optional.empty());
     }
 
     /** Returns a copy with another strength. */
     public FaultEvent withStrength(int other) {
-        return new FaultEvent(kind, at, duration, targets, other, effect, place, counting, ofCall, steady);
+        return new FaultEvent(kind, at, duration, targets, other, effect, place, counting, ofCall, steady, custom);
     }
 
     /** Returns whether it ends processes, which restart when it is over. */
@@ -110,7 +117,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns its name in plans, counters and reports. */
     public String name() {
-        return ofCall().map(CallFault::name).orElseGet(() -> PlanText.name(kind));
+        return ofCall().map(CallFault::name).orElseGet(() -> PlanText.name(kind) + custom.map(" "::concat).orElse(""));
     }
 
     /** Returns whether faults of this kind are partitions, pauses or downtimes. */
@@ -124,13 +131,13 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     /** Returns a copy with another time, in nanoseconds, if it has one. */
     public FaultEvent movedTo(long time) {
         return isTimed()
-                ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall, steady)
+                ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall, steady, custom)
                 : this;
     }
     /** One that strikes at its time, or at an effect after it. */
     public FaultEvent(FaultKind kind, long at, long duration, List<String> targets, int strength, int effect) {
         this(kind, at, duration, targets, strength, effect, Optional.empty(), Counting.EFFECT, Optional.empty(),
-                Optional.empty());
+                Optional.empty(), Optional.empty());
     }
 
     /** One that strikes at its time. */
@@ -145,8 +152,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** The same at a place of the program, from which on it lasts so long, in nanoseconds. */
     public FaultEvent before(Place where, long lasts) {
-        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall,
-                steady);
+        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall, steady, custom);
     }
 
     @Override
@@ -181,7 +187,7 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
                     DISK_ERROR, ROLLING_RESTART ->
                 true;
             case CLOCK_JUMP, SLOW_LINK, LOSS, REORDERING, CORRUPTION, BANDWIDTH, RESET, RESET_ONE_WAY,
-                    SILENT_CONNECTION, SLOW_STATEMENT, ERROR_REPLY ->
+                    SILENT_CONNECTION, SLOW_STATEMENT, ERROR_REPLY, CUSTOM ->
                 false;
         };
     }

@@ -16,6 +16,8 @@ final class FaultReader {
             + "|before operation (?<operation>[1-9]\\d{0,8})|before (?<what>\\S+) (?<number>[1-9]\\d{0,8}) in (?<method>\\S+)) for (?<lasts>"
             + PlanReader.NUMBER
             + ")s(?: (?<strength>\\S.*))?");
+    private static final Pattern CUSTOM = Pattern.compile("fault custom (?<name>\\S+) (?<node>[^\\s,]+) at (?<at>"
+            + PlanReader.NUMBER + ")s for (?<lasts>" + PlanReader.NUMBER + ")s");
     /** A comma between nodes. A comma can also end a name in a place, and the space after that one must stay. */
     private static final Pattern COMMA = Pattern.compile(" ?, ?(?!for \\d|\\d+ in )");
     private static final Pattern STEADY = Pattern.compile("(?<delay>.*) (?<direction>inbound|outbound)");
@@ -58,6 +60,9 @@ final class FaultReader {
     }
 
     static FaultEvent read(String line) {
+        if (line.startsWith("fault custom ")) {
+            return custom(PlanReader.match(line, CUSTOM, "fault custom NAME NODE at 1.5s for 0.2s"));
+        }
         Matcher m = PlanReader.match(COMMA.matcher(line).replaceAll(","), FORM, EXPECTED);
         String name = m.group("kind");
         String ending = m.group("strength") == null ? "" : m.group("strength");
@@ -79,7 +84,8 @@ final class FaultReader {
         var unplaced = new FaultEvent(kind, 0, duration, targets, strength, 0, Optional.empty(),
                 FaultEvent.Counting.EFFECT, ofCall,
                 isSteady ? Optional.of(constant(FaultEvent.Direction.class, steady.group("direction")))
-                        : Optional.empty());
+                        : Optional.empty(),
+                Optional.empty());
         if (m.group("operation") != null) {
             check(kind, targets, 1, 1, "one node, whose operations are counted");
             return unplaced.before(FaultEvent.Counting.OPERATION,
@@ -88,13 +94,23 @@ final class FaultReader {
         if (m.group("at") == null) {
             return unplaced.before(place(m, targets), duration);
         }
+        long at = start(m, duration);
+        return m.group("effect") == null ? unplaced.movedTo(at)
+                : unplaced.movedTo(at).before(constant(FaultEvent.Counting.class, m.group("counted")),
+                        Integer.parseInt(m.group("effect")));
+    }
+
+    private static FaultEvent custom(Matcher m) {
+        long duration = PlanReader.nanos(m.group("lasts"));
+        return FaultEvent.custom(m.group("name"), m.group("node"), start(m, duration), duration);
+    }
+
+    private static long start(Matcher m, long duration) {
         long at = PlanReader.nanos(m.group("at"));
         if (duration > Long.MAX_VALUE - at) {
             throw PlanReader.tooLong();
         }
-        return m.group("effect") == null ? unplaced.movedTo(at)
-                : unplaced.movedTo(at).before(constant(FaultEvent.Counting.class, m.group("counted")),
-                        Integer.parseInt(m.group("effect")));
+        return at;
     }
 
     private static <E extends Enum<E>> E constant(Class<E> type, String word) {
@@ -131,7 +147,7 @@ final class FaultReader {
             case LOSS, REORDERING, CORRUPTION, DISK_ERROR, SLOW_STATEMENT -> Strength.SHARE;
             case BANDWIDTH -> Strength.RATE;
             case KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF, DISK_STALL,
-                    RESET, RESET_ONE_WAY, SILENT_CONNECTION, ROLLING_RESTART, ERROR_REPLY ->
+                    RESET, RESET_ONE_WAY, SILENT_CONNECTION, ROLLING_RESTART, ERROR_REPLY, CUSTOM ->
                 Strength.NONE;
         };
     }
@@ -142,7 +158,7 @@ final class FaultReader {
                 check(kind, targets, 0, 0, "no node, because this fault affects all packets");
             case REORDERING -> check(kind, targets, 0, Integer.MAX_VALUE, "the receivers, or no node for all packets");
             case PAUSE, HOLD, CLOCK_JUMP, DISK_STALL, DISK_ERROR, RESET, RESET_ONE_WAY, SILENT_CONNECTION,
-                    SLOW_STATEMENT, ERROR_REPLY ->
+                    SLOW_STATEMENT, ERROR_REPLY, CUSTOM ->
                 check(kind, targets, 1, 1, "one node");
             case SLOW_LINK -> check(kind, targets, 1, 2, "the sender, or sender and receiver as in n1,n2");
             case KILL, POWER_OFF, PARTITION, PARTITION_ONE_WAY, ROLLING_RESTART ->

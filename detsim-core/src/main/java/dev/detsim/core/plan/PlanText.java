@@ -38,6 +38,7 @@ import java.util.stream.Collectors;
  * fault slow-link n1,n2 at 2s for 1s by 30ms
  * fault slow-link n3 at 3s for 1s by 140ms inbound
  * fault loss at 4s for 1s of 12%
+ * fault custom remove-member n2 at 5s for 0.6s
  * switches accesses 8 starts 4 others 16
  * speed n1 4000ns
  * delays listed
@@ -189,7 +190,7 @@ public final class PlanText {
             case BANDWIDTH -> " to " + e.strength() + "kB/s";
             case ROLLING_RESTART, KILL, PAUSE, PARTITION, PARTITION_ONE_WAY, HOLD, BRIDGE, MAJORITIES_RING, POWER_OFF,
                     DISK_STALL,
-                    RESET, RESET_ONE_WAY, SILENT_CONNECTION ->
+                    RESET, RESET_ONE_WAY, SILENT_CONNECTION, CUSTOM ->
                 "";
         };
         String moment = e.place().map(Place::toString)

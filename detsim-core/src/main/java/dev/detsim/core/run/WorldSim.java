@@ -3,12 +3,16 @@ package dev.detsim.core.run;
 import static java.util.Objects.requireNonNull;
 
 import dev.detsim.Command;
+import dev.detsim.CustomFault;
 import dev.detsim.Episode;
 import dev.detsim.Faults;
 import dev.detsim.Integration;
 import dev.detsim.Network;
 import dev.detsim.Node;
 import dev.detsim.Sim;
+import dev.detsim.core.access.WorldAccess;
+import dev.detsim.core.fault.CustomActions;
+import dev.detsim.core.fault.CustomFaults;
 import dev.detsim.core.fault.FaultActions;
 import dev.detsim.core.fault.FaultReach;
 import dev.detsim.core.fault.Nemesis;
@@ -20,7 +24,10 @@ import dev.detsim.core.trace.TestCounters;
 import dev.detsim.core.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +39,9 @@ final class WorldSim implements Sim {
     private final Episodes episodes;
     private final FaultReach reach;
     private @Nullable Nemesis nemesis;
+    private @Nullable CustomFaults customFaults;
+    /** The names of all custom faults that the test has passed so far. */
+    private final Set<String> customNames = new TreeSet<>();
     private boolean hasMissedFaults;
     private boolean hasHadFaults;
 
@@ -107,16 +117,29 @@ final class WorldSim implements Sim {
 
     @Override
     public void faults(Faults faults, List<Node> targets) {
+        faults(faults, targets, new CustomFault[0]);
+    }
+
+    @Override
+    public void faults(Faults faults, List<Node> targets, CustomFault... custom) {
         here();
         finishFaults();
         if (nemesis != null) {
             nemesis.stop();
         }
+        finishCustomFaults();
         requireNonNull(faults, "faults [null]: expected, for example, Faults.swarm()");
         var checked = nodes.checked(requireNonNull(targets, "fault targets [null]: expected a list of nodes"));
+        var own = Arrays.asList(requireNonNull(custom, "custom faults [null]: expected zero or more CustomFaults"));
+        CustomFaults.check(faults, own);
+        own.forEach(fault -> customNames.add(fault.name()));
+        var timelines = new CustomFaults(world.clock, new CustomActions(world, WorldAccess.of(this)), checked);
         Nemesis next = new Nemesis(world.clock, world.choices, world.effects, world.log,
-                new FaultActions(world.effects, world.drivers, nodes, checked, reach), reach);
-        next.start(world.options.plan(), faults, episodes.nextFaultStream());
+                new FaultActions(world.effects, world.drivers, nodes, checked, reach), reach, timelines);
+        String stream = episodes.nextFaultStream();
+        next.start(world.options.plan(), faults, stream);
+        timelines.start(world.options.plan(), faults, own, stream);
+        customFaults = own.isEmpty() ? null : timelines;
         nemesis = next;
         world.faultsStart(checked.size());
     }
@@ -130,8 +153,17 @@ final class WorldSim implements Sim {
         }
     }
 
+    private void finishCustomFaults() {
+        CustomFaults current = customFaults;
+        customFaults = null;
+        if (current != null) {
+            current.finish();
+        }
+    }
+
     /** Ends a test body that has not thrown. */
     void end() {
+        CustomFaults.checkListed(world.options.plan(), Long.MAX_VALUE, customNames);
         finishFaults();
         world.effects.awaitRestart();
         world.uncaught.awaitStops(this::endFaults, world.effects::pauseUntil);
@@ -164,6 +196,8 @@ final class WorldSim implements Sim {
             world.drivers.network().heal();
         }
         nodes.nodes().forEach(Node::resume);
+        finishCustomFaults();
+        CustomFaults.checkListed(world.options.plan(), world.clock.now(), customNames);
     }
 
     @Override

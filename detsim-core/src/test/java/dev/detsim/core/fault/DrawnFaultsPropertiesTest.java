@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import net.jqwik.api.Assume;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -84,6 +85,7 @@ class DrawnFaultsPropertiesTest {
 
     @Property(tries = 100)
     void onlyWishedKindsOccur(@ForAll long seed, @ForAll FaultKind one, @ForAll FaultKind two) {
+        Assume.that(one != FaultKind.CUSTOM && two != FaultKind.CUSTOM); // CustomFaults chooses those.
         assertThat(plan(seed, Faults.swarm().only(one, two), 5)).extracting(FaultEvent::kind)
                 .isSubsetOf(one, two);
         assertThat(plan(seed, Faults.swarm().without(one, two), 5)).extracting(FaultEvent::kind)

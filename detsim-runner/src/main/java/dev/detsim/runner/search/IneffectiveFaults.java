@@ -32,6 +32,10 @@ public final class IneffectiveFaults {
             """
                     faults that the test asks for met no traffic in %s: %s. Expected each to select a packet, a connection or a lookup \
                     in at least one seed. Check its nodes, ports and filters, and start it before the traffic, or remove the call.""";
+    private static final String NEVER_RETURNED = """
+            the action of a fault never returned: %s, has thrown %s. Expected it to return at least once in a sweep. \
+            Call it without other faults to see why it fails.""";
+    private static final String CUSTOM = "custom ";
     private static final String AMONG_TARGETS = " Partitions and slow links affect only the links between the nodes"
             + " that you pass to sim.faults, so also pass the nodes that they talk to.";
     private static final String PROTOCOLS =
@@ -54,6 +58,11 @@ public final class IneffectiveFaults {
     /** The message that fails the sweep; empty if each kind that was drawn often had an effect, or the sweep was short. */
     public static Optional<String> message(Tally tally) {
         var kinds = randomKinds(tally);
+        var custom = kinds.stream().filter(kind -> kind.startsWith(CUSTOM)).findFirst();
+        if (custom.isPresent()) {
+            return Optional.of(NEVER_RETURNED.formatted(spoken(tally, List.of(custom.get())),
+                    suffixes(tally, CounterNames.CUSTOM_THROWS + custom.get() + " ").toList()));
+        }
         return kinds.isEmpty() ? scriptedMessage(tally)
                 : Optional.of(TEXT.formatted(Figures.count(tally.seeds(), "seed"), spoken(tally, kinds), LEAST, LEAST,
                         kinds.stream().anyMatch(LINKS::contains) ? AMONG_TARGETS
@@ -152,7 +161,7 @@ public final class IneffectiveFaults {
                 : kind.equals(BANDWIDTH) ? CounterNames.NETWORK_BYTES
                         : kind.startsWith(RESET) || kind.equals(SILENT) ? CounterNames.CONNECTIONS
                                 : CounterNames.PACKETS;
-        return ALONE.contains(kind) || total(tally, work) > 0;
+        return ALONE.contains(kind) || kind.startsWith(CUSTOM) || total(tally, work) > 0;
     }
 
     private static String spoken(Tally tally, List<String> kinds) {

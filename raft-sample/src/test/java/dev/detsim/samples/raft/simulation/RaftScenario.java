@@ -1,5 +1,6 @@
 package dev.detsim.samples.raft.simulation;
 
+import dev.detsim.CustomFault;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Sim;
@@ -30,9 +31,8 @@ final class RaftScenario {
     static void run(Sim sim, Faults faults, Storages storages) throws Exception {
         Shape shape = Shape.of(sim.seed());
         SimulatedCluster cluster = SimulatedCluster.start(sim, shape, storages);
-        sim.faults(faults, cluster.nodes());
-        Operator operator = Operator.start(cluster.endpoints(), shape, FAULTY);
         var servers = List.copyOf(cluster.endpoints().values());
+        sim.faults(faults, cluster.nodes(), removal(cluster, new RaftClient(servers, shape.clientTiming())));
 
         new KeyValueWorkload(
                 _ -> new KeyValueClient(new RaftClient(servers, shape.clientTiming()), shape.hasLongKeys()))
@@ -40,10 +40,18 @@ final class RaftScenario {
                 .operations(shape.operations()).duration(FAULTY).recovery(RECOVERY)
                 .neverHappened(RaftClientException.NotApplied.class::isInstance).run(sim);
 
-        sim.count("changes of servers", operator.finish());
         long index = cluster.committed();
         sim.eventually("all servers apply the committed entries", RECOVERY, () -> cluster.haveApplied(index));
         sim.count("elections", cluster.elections());
         sim.count("snapshots installed", cluster.snapshots());
+    }
+
+    /** Takes a server out of the cluster, and adds it again. Servers are numbered from 1. */
+    private static CustomFault removal(SimulatedCluster cluster, RaftClient operator) {
+        return CustomFault.of("remove-server", node -> operator.removeServer(cluster.nodes().indexOf(node) + 1))
+                .endingWith(node -> {
+                    int id = cluster.nodes().indexOf(node) + 1;
+                    operator.addServer(id, cluster.endpoints().get(id));
+                });
     }
 }

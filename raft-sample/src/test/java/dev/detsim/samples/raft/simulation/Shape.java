@@ -19,10 +19,9 @@ import java.util.random.RandomGenerator;
  *
  * @param operations     the number of operations of each client
  * @param hasLongKeys    whether a key is longer than a disk sector
- * @param operatorPause  the longest pause between two membership changes
  */
 record Shape(int servers, Timing timing, Limits limits, int operations, int keys, boolean hasLongKeys,
-        ClientTiming clientTiming, Duration operatorPause, Faults faults) {
+        ClientTiming clientTiming, Faults faults) {
     /** One seed in so many allows a long outage, which takes as many steps as the rest of its run. */
     private static final int LONG_OUTAGE_RARITY = 8;
 
@@ -31,8 +30,7 @@ record Shape(int servers, Timing timing, Limits limits, int operations, int keys
         var random = new SplittableRandom(seed).split();
         return new Shape(oneOf(random, List.of(3, 5)), timing(random), limits(random),
                 oneOf(random, List.of(15, 15, 30, 30, 60, 60, 100, 200)), oneOf(random, List.of(1, 1, 2, 4)),
-                oneOf(random, List.of(true, true, true, false)), clientTiming(random),
-                millis(random, List.of(300, 600, 1500)), faults(random));
+                oneOf(random, List.of(true, true, true, false)), clientTiming(random), faults(random));
     }
 
     /**

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /** The list of files that are exempt from the linter names each file by its full path, and never grows. */
 class LintListTest {
     /** The exact number of exempt files. Lower it when you delete one, and never raise it. */
-    private static final int LENGTH = 1567;
+    private static final int LENGTH = 1566;
     private static final List<String> OLDER = Repository.text("build/older-than-lint.txt").lines().toList();
 
     @Test

@@ -5,6 +5,8 @@ import static java.nio.file.StandardOpenOption.DSYNC;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.detsim.CustomFault;
+import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.Sim;
 import dev.detsim.junit.Simulation;
@@ -46,9 +48,13 @@ class HowToExamples {
     }
 
     /** Is only compiled, because the jars are placeholders. */
-    static void upgrade(Sim sim) throws InterruptedException {
-        Node server = sim.node("a").classPath(Path.of("target/versions/1.4/*")).main("com.acme.Server").start();
-        Thread.sleep(1_000);
-        server.classPath(Path.of("target/versions/1.5/*")).restart();
+    static void upgrade(Sim sim) {
+        Path old = Path.of("target/versions/1.4/*");
+        Path next = Path.of("target/versions/1.5/*");
+        List<Node> servers = sim.nodes("server", 3);
+        servers.forEach(server -> server.classPath(old).main("com.acme.Server").start());
+        sim.faults(Faults.swarm(), servers,
+                CustomFault.of("upgrade", server -> server.classPath(next).restart()),
+                CustomFault.of("rollback", server -> server.classPath(old).restart()));
     }
 }

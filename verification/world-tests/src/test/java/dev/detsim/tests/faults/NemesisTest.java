@@ -3,6 +3,7 @@ package dev.detsim.tests.faults;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.Delays;
+import dev.detsim.CustomFault;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Node;
@@ -42,7 +43,7 @@ class NemesisTest {
     /** No node of a sweep runs statements. {@link SlowStatementsTest} covers that kind, and {@link RollingRestartTest} the other opt-in kind. */
     private static final Set<FaultKind> APPLICABLE =
             EnumSet.complementOf(
-                    EnumSet.of(FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART, FaultKind.ERROR_REPLY));
+                    EnumSet.of(FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART, FaultKind.ERROR_REPLY, FaultKind.CUSTOM));
     private static final int KINDS = APPLICABLE.size();
     private static final Duration FAULTY = Duration.ofSeconds(3);
     /** Threads that are held up at each turn have started and answered by then. */
@@ -97,7 +98,7 @@ class NemesisTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"SLOW_STATEMENT", "ERROR_REPLY"}, mode = EnumSource.Mode.EXCLUDE)
+    @EnumSource(names = {"SLOW_STATEMENT", "ERROR_REPLY", "CUSTOM"}, mode = EnumSource.Mode.EXCLUDE)
     void kindThatIsAskedForIsTheOnlyOneAndIsFelt(FaultKind kind) {
         List<RunResult> runs = sweep(10, Faults.swarm().only(kind).quorum(QUORUM));
         for (FaultKind other : FaultKind.values()) {
@@ -162,20 +163,21 @@ class NemesisTest {
     @ParameterizedTest
     @EnumSource
     void healingEndsTheFaultsOfAKind(FaultKind kind) {
-        assertHealed(1, Faults.swarm().only(kind));
+        var pause = CustomFault.of("freeze", Node::pause).endingWith(Node::resume);
+        assertHealed(1, Faults.swarm().only(kind), kind == FaultKind.CUSTOM ? List.of(pause) : List.of());
     }
 
     @Test
     void healingEndsAllFaults() {
-        IntStream.range(0, 5).forEach(seed -> assertHealed(seed, Faults.swarm()));
+        IntStream.range(0, 5).forEach(seed -> assertHealed(seed, Faults.swarm(), List.of()));
     }
 
     /** All nodes run at once, answer as soon as they have started, and nothing strikes any more. A fault would last for seconds. */
-    private static void assertHealed(long seed, Faults faults) {
+    private static void assertHealed(long seed, Faults faults, List<CustomFault> custom) {
         passed(seed, sim -> {
             List<Node> nodes = Echo.start(sim, NODES);
             var statements = nodes.stream().map(WorldAccess.of(sim)::slowStatements).toList();
-            sim.faults(faults.pace(Duration.ofMillis(20), Duration.ofSeconds(5)).quorum(1), nodes);
+            sim.faults(faults.pace(Duration.ofMillis(20), Duration.ofSeconds(5)).quorum(1), nodes, custom.toArray(CustomFault[]::new));
             Thread.sleep(FAULTY);
             sim.heal();
             assertThat(nodes).allMatch(Node::isRunning);

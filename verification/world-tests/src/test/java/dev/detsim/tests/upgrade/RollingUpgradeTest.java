@@ -2,8 +2,12 @@ package dev.detsim.tests.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.detsim.CustomFault;
+import dev.detsim.FaultKind;
+import dev.detsim.Faults;
 import dev.detsim.Node;
 import dev.detsim.RunResult;
+import dev.detsim.Sim;
 import dev.detsim.SimBody;
 import dev.detsim.Simulator;
 import dev.detsim.core.plan.RunOptions;
@@ -16,7 +20,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -43,26 +46,13 @@ class RollingUpgradeTest {
 
     /** One member after the other gets the next version, and then the old one again. */
     private static SimBody upgrade(Path next) {
-        return upgrade(next, Node::restart);
-    }
-
-    /** How a member's process is replaced. */
-    private interface Restart {
-        void of(Node member) throws InterruptedException;
-    }
-
-    private static SimBody upgrade(Path next, Restart restart) {
         Path first = old; // a world has static fields of its own
         return sim -> {
-            List<Node> members = NAMES.stream().map(sim::node).toList();
-            for (Node member : members) {
-                String[] others = NAMES.stream().filter(name -> !name.equals(member.name())).toArray(String[]::new);
-                member.classPath(first).main("members.Member", others).start();
-            }
+            List<Node> members = start(sim, first);
             for (Path version : List.of(next, first)) {
                 for (Node member : members) {
                     Thread.sleep(250);
-                    restart.of(member.classPath(version));
+                    member.classPath(version).restart();
                 }
             }
             Thread.sleep(250);
@@ -70,16 +60,35 @@ class RollingUpgradeTest {
         };
     }
 
-    /** The bug needs a member that is down while another one contacts it. A real process is down for a while when it restarts. */
+    private static List<Node> start(Sim sim, Path version) {
+        List<Node> members = NAMES.stream().map(sim::node).toList();
+        for (Node member : members) {
+            String[] others = NAMES.stream().filter(name -> !name.equals(member.name())).toArray(String[]::new);
+            member.classPath(version).main("members.Member", others).start();
+        }
+        return members;
+    }
+
+    /** The seed upgrades members and rolls them back, as in the manual, and kills some meanwhile. */
+    private static SimBody upgradeAsAFault(Path next) {
+        Path first = old;
+        return sim -> {
+            List<Node> members = start(sim, first);
+            sim.faults(Faults.swarm().only(FaultKind.KILL), members,
+                    CustomFault.of("upgrade", member -> member.classPath(next).restart()),
+                    CustomFault.of("rollback", member -> member.classPath(first).restart()));
+            Thread.sleep(3_000);
+            sim.heal();
+            Thread.sleep(250);
+            assertThat(members).allMatch(Node::isRunning);
+        };
+    }
+
+    /** The bug needs a member that is down while another one contacts it. */
     @Test
     void stateThatOldMembersDoNotKnowIsFound() {
-        Restart withDowntime = member -> {
-            member.kill();
-            Thread.sleep(ThreadLocalRandom.current().nextInt(100));
-            member.start();
-        };
-        assertThat(new Hunt("careless", upgrade(careless, withDowntime)).finds(SEEDS)).isTrue();
-        assertThat(new Hunt("careful", upgrade(careful, withDowntime)).failing(SEEDS)).isEmpty();
+        assertThat(new Hunt("careless", upgradeAsAFault(careless)).finds(SEEDS)).isTrue();
+        assertThat(new Hunt("careful", upgradeAsAFault(careful)).failing(SEEDS)).isEmpty();
     }
 
     /** Here the member is down only while the scheduler delays its start-up. */
