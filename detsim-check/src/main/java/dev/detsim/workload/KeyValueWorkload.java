@@ -1,5 +1,6 @@
 package dev.detsim.workload;
 
+import dev.detsim.Sim;
 import dev.detsim.check.Anomaly;
 import dev.detsim.check.History;
 import dev.detsim.check.KeyValueModel;
@@ -7,6 +8,7 @@ import dev.detsim.check.KeyValueOp;
 import dev.detsim.check.Linearizability;
 import dev.detsim.check.Reply;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, KeyValueOp, Reply> {
     private int keys = 4;
     private boolean hasCompareAndSet;
+    private OptionalInt largestValue = OptionalInt.empty();
+    /** Null if each value is only a number. */
+    private @Nullable LargeValues values;
 
     /** The operations of the store. */
     public interface Client extends WorkloadClient {
@@ -83,6 +88,35 @@ public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, Ke
         return this;
     }
 
+    /**
+     * Varies the sizes of the values, as {@link LargeValues} describes, and fails the test if a read returns a damaged one. The history shows each
+     * value as its number and size.
+     *
+     * @param bytes the largest value that the store accepts, from 64 bytes to 64 MiB
+     * @return this workload
+     */
+    public KeyValueWorkload largestValue(int bytes) {
+        largestValue = OptionalInt.of(LargeValues.checked(bytes));
+        return this;
+    }
+
+    @Override
+    void prepare(Sim sim) {
+        values = largestValue.isPresent() ? LargeValues.upTo(largestValue.getAsInt(), sim) : null;
+    }
+
+    private String valueOf(Turn turn) {
+        return values == null ? Long.toString(turn.unique()) : values.encode(turn.unique());
+    }
+
+    private String label(Turn turn) {
+        return values == null ? Long.toString(turn.unique()) : values.label(turn.unique());
+    }
+
+    private Reply reply(@Nullable String value) {
+        return new Reply.Value(values == null || value == null ? value : values.label(values.decode(value)));
+    }
+
     @Override
     Task<Client, KeyValueOp, Reply> next(Turn turn) {
         String key = "k" + turn.random().nextInt(keys);
@@ -93,25 +127,26 @@ public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, Ke
         return (choice == 2 || !hasCompareAndSet ? put(key, turn) : compareAndSet(key, turn)).readBackWith(read(key));
     }
 
-    private static Task<Client, KeyValueOp, Reply> put(String key, Turn turn) {
-        String value = Long.toString(turn.unique());
+    private Task<Client, KeyValueOp, Reply> put(String key, Turn turn) {
+        String value = label(turn);
         return Task.<Client, KeyValueOp, Reply>command(new KeyValueOp.Put(key, value), new Reply.Done(),
-                client -> client.put(key, value)).writing(List.of(key), later -> put(key, later));
+                client -> client.put(key, valueOf(turn))).writing(List.of(key), later -> put(key, later));
     }
 
-    private static Task<Client, KeyValueOp, Reply> compareAndSet(String key, Turn turn) {
-        String value = Long.toString(turn.unique());
+    private Task<Client, KeyValueOp, Reply> compareAndSet(String key, Turn turn) {
+        String value = label(turn);
         return new Task<Client, KeyValueOp, Reply>("cas " + key + " to " + value, (client, recorder) -> {
             String expected = get(client, recorder, key);
             recorder.query(new KeyValueOp.Cas(key, expected, value),
-                    () -> new Reply.Swapped(client.compareAndSet(key, expected, value)));
+                    () -> new Reply.Swapped(client.compareAndSet(key,
+                            values == null || expected == null ? expected : values.ofLabel(expected), valueOf(turn))));
             return true;
         }).writing(List.of(key), later -> compareAndSet(key, later));
     }
 
-    private static @Nullable String get(Client client, Recorder<KeyValueOp, Reply> recorder, String key)
+    private @Nullable String get(Client client, Recorder<KeyValueOp, Reply> recorder, String key)
             throws Exception {
-        return ((Reply.Value) recorder.query(new KeyValueOp.Get(key), () -> new Reply.Value(client.get(key)))).value();
+        return ((Reply.Value) recorder.query(new KeyValueOp.Get(key), () -> reply(client.get(key)))).value();
     }
 
     @Override
@@ -125,8 +160,8 @@ public final class KeyValueWorkload extends Workload<KeyValueWorkload.Client, Ke
         return IntStream.range(0, keys).mapToObj(key -> read("k" + key)).toList();
     }
 
-    private static Task<Client, KeyValueOp, Reply> read(String key) {
-        return Task.query(new KeyValueOp.Get(key), client -> new Reply.Value(client.get(key)));
+    private Task<Client, KeyValueOp, Reply> read(String key) {
+        return Task.query(new KeyValueOp.Get(key), client -> reply(client.get(key)));
     }
 
     @Override

@@ -50,6 +50,10 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
                 Objects.requireNonNull(connector, "the connector is [null]: expected a function that returns a client");
     }
 
+    /** Runs before the first task is chosen. */
+    void prepare(Sim sim) {
+    }
+
     /** Chooses the task of a turn. */
     abstract Task<C, I, O> next(Turn turn);
 
@@ -265,7 +269,7 @@ public abstract class Workload<C extends WorkloadClient, I, O> {
      */
     public final History<I, O> run(Sim sim) throws Exception {
         checkSize();
-        return new WorkloadRun<>(this, Objects.requireNonNull(sim, "the simulation is [null]: expected the test's Sim"))
-                .run();
+        prepare(Objects.requireNonNull(sim, "the simulation is [null]: expected the test's Sim"));
+        return new WorkloadRun<>(this, sim).run();
     }
 }

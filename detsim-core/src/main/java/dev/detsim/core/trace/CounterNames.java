@@ -53,6 +53,8 @@ public final class CounterNames {
     public static final String WORKLOAD_THROWS = "workload throws: ";
     /** Prefix of the name of a custom fault in plans, a space and the class of an exception; counts the actions that have thrown it. */
     public static final String CUSTOM_THROWS = "fault throws: ";
+    /** Prefix of a number of bytes; counts the values of a workload up to that size, and above the next smaller one. */
+    public static final String VALUE_SIZE = "values of bytes up to ";
     /** Prefix of the recursive method of the run's latest stack overflow. */
     public static final String STACK_OVERFLOW = "stack overflow in ";
     /** The number of accesses and calls that the race detector has seen; absent if it was off, or reads were stale. */

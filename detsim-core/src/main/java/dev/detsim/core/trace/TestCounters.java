@@ -12,7 +12,7 @@ public final class TestCounters {
             CounterNames.LEFT_OUT, CounterNames.HELD_REFERENT, CounterNames.DISABLED, CounterNames.BUGGIFY,
             CounterNames.ESCAPES, CounterNames.LEAKED_THREAD, CounterNames.SHARED_RESOURCES,
             CounterNames.CONTAINER_NOTICE, CounterNames.WARNING, CounterNames.COMPILER_WARNING, CounterNames.CONTAINERS,
-            CounterNames.OUTSIDE_WAKEUPS, CounterNames.WORKLOAD_RETURNS, CounterNames.WORKLOAD_THROWS, CounterNames.CUSTOM_THROWS,
+            CounterNames.OUTSIDE_WAKEUPS, CounterNames.WORKLOAD_RETURNS, CounterNames.WORKLOAD_THROWS, CounterNames.CUSTOM_THROWS, CounterNames.VALUE_SIZE,
             CounterNames.STACK_OVERFLOW, CounterNames.DETECTOR_VISITS, CounterNames.DETECTOR_RECORDS,
             CounterNames.PACKETS, CounterNames.NETWORK_BYTES, CounterNames.CONNECTIONS, CounterNames.DISK_WRITES,
             CounterNames.DISK_BYTES, CounterNames.DISK_REREADS, CounterNames.SPED_UP_MILLIS,

@@ -42,8 +42,20 @@ public final class Omissions {
         down.remove(1); // A single target is no cluster.
         return Stream
                 .of(outage.stream(), TimeoutLines.longestDelay(tally).stream(), mostDown(down), coarse.stream(),
-                        lines(counters).stream())
+                        valueSizes(tally).stream(), lines(counters).stream())
                 .flatMap(part -> part);
+    }
+
+    private static Optional<String> valueSizes(Tally tally) {
+        var counts = new TreeMap<Long, Long>();
+        tally.counters().forEach((name, spread) -> {
+            if (name.startsWith(CounterNames.VALUE_SIZE)) {
+                counts.put(Long.valueOf(name.substring(CounterNames.VALUE_SIZE.length())), spread.total());
+            }
+        });
+        return counts.isEmpty() ? Optional.empty() : Optional.of(counts.entrySet().stream()
+                .map(size -> Figures.count(size.getValue()) + " up to " + Figures.count(size.getKey()))
+                .collect(Collectors.joining("; ", "values by size in bytes: ", "")));
     }
 
     /** Reads the largest number of nodes that were down at once from some counters, by the number of targets. */
