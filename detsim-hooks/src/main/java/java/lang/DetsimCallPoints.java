@@ -161,6 +161,9 @@ public final class DetsimCallPoints {
         DetsimContinuation thread = DetsimCarrier.running();
         int kind = thread == null ? DetsimObjectKinds.NONE : DetsimObjectKinds.of(target);
         if (kind == DetsimObjectKinds.THREAD_SAFE) {
+            if (thread.world.hasPlainPointsAt(site)) {
+                thread.passed = target;
+            }
             DetsimAccessPoints.access(site);
         } else if (kind == DetsimObjectKinds.FREQUENT) {
             countFrequent(site);

@@ -63,9 +63,16 @@ public final class AccessPoints {
         switch (SharedCalls.PRODUCT.when(call.owner, call.name)) {
             case ALWAYS -> {
                 access(call, SHARED);
-                passReceiver(call);
+                if (memory.hasPoints() && hasPointsInside(call.owner)) {
+                    passReceiver(call, sites.passedTo(call));
+                }
             }
-            case SHARED -> insertBefore(call, memory.call());
+            case SHARED -> {
+                insertBefore(call, memory.call());
+                if (memory.isLookedAtAlways()) {
+                    passReceiver(call, 0);
+                }
+            }
             case MEMORY -> {
                 if (memory.hasPoints()) {
                     insertBefore(call, "plainCall");
@@ -77,13 +84,17 @@ public final class AccessPoints {
         }
     }
 
-    /** This deque is the only thread-safe class with a point inside, which applies to the object that the code has called. */
-    private void passReceiver(MethodInsnNode call) {
-        if (memory.hasPoints() && call.owner.equals("java/util/concurrent/ConcurrentLinkedDeque")
-                && call.getOpcode() == Opcodes.INVOKEVIRTUAL) {
+    /** Returns whether {@code collection.txt} can apply to a call through this type. */
+    private static boolean hasPointsInside(String owner) {
+        return owner.startsWith("java/util/concurrent/Concurrent") || owner.endsWith("TransferQueue")
+                || owner.endsWith("Adder") || owner.endsWith("Accumulator");
+    }
+
+    /** The points inside a JDK method apply only to the object that the code has called. */
+    private void passReceiver(MethodInsnNode call, int site) {
+        if (call.getOpcode() != Opcodes.INVOKESTATIC) {
             code.underArguments(call, false,
-                    new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, "receiver", "(Ljava/lang/Object;I)V", false),
-                    sites.passedTo(call));
+                    new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, "receiver", "(Ljava/lang/Object;I)V", false), site);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.detsim.agent.rewrite;
 
 import dev.detsim.agent.table.Row;
+import dev.detsim.agent.table.TableException;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Label;
@@ -23,12 +25,15 @@ final class BodyRewriter extends MethodVisitor {
     private final List<Row.Body> rows;
     private final EntryCode entry;
     private final Label begin = new Label();
+    private final List<Row.Loop> loops;
+    private final List<Label> passedLabels = new ArrayList<>();
     private int extraStack;
 
     BodyRewriter(MethodContext method, List<Row.Body> rows, @Nullable MethodVisitor next) {
         super(Opcodes.ASM9, next);
         this.method = method;
         this.rows = rows;
+        loops = of(Row.Loop.class);
         this.entry = new EntryCode(method, next);
     }
 
@@ -61,6 +66,31 @@ final class BodyRewriter extends MethodVisitor {
             leave();
         }
         super.visitInsn(opcode);
+    }
+
+    @Override
+    public void visitLabel(Label label) {
+        if (!loops.isEmpty()) {
+            passedLabels.add(label);
+        }
+        super.visitLabel(label);
+    }
+
+    @Override
+    public void visitJumpInsn(int opcode, Label target) {
+        if (passedLabels.contains(target)) {
+            loops.forEach(this::loop);
+        }
+        super.visitJumpInsn(opcode, target);
+    }
+
+    private void loop(Row.Loop row) {
+        if (method.isStatic()) {
+            throw new TableException(row, "the method is static; expected one whose receiver the hook can get");
+        }
+        super.visitVarInsn(Opcodes.ALOAD, 0);
+        method.fit(row, row.hook(), RECEIVER).emit(mv);
+        extraStack = Math.max(extraStack, 1);
     }
 
     private void result(Row.Result row) {

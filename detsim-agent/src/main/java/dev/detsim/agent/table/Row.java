@@ -125,6 +125,14 @@ public sealed interface Row {
         }
     }
 
+    /** The hook gets the method's receiver before each backward jump. */
+    record Loop(Source source, Member target, Hook hook) implements Body {
+        @Override
+        public String kind() {
+            return "loop";
+        }
+    }
+
     /** An argument goes through the hook at the method's entry; the receiver counts as argument 0. */
     record Argument(Source source, Member target, int index, Hook hook) implements Body {
         @Override

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads the table; {@code rewrites/README.md} describes its syntax. */
 final class RowParser {
     private static final String KINDS =
-            "set, call, inherit, field, own, after, entry, head, arg, result, exit, refuse, real, outside, shared, loader, step, init";
+            "set, call, inherit, field, own, after, entry, head, loop, arg, result, exit, refuse, real, outside, shared, loader, step, init";
     private static final String HOOK = "a hook [DetsimTimeHooks.nanoTime]";
 
     private final Map<String, List<Place>> sets = new HashMap<>();
@@ -68,6 +68,7 @@ final class RowParser {
             case "after" -> after(source, c);
             case "entry" -> entry(source, c);
             case "head" -> new Row.Head(source, body(c), lastHook(c));
+            case "loop" -> new Row.Loop(source, body(c), lastHook(c));
             case "arg" -> argument(source, c);
             case "result" -> new Row.Result(source, body(c), lastHook(c));
             case "exit" -> new Row.Exit(source, method(c), lastHook(c));

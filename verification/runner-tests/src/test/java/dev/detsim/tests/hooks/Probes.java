@@ -53,6 +53,7 @@ final class Probes {
                     : List.of(entry.hook(), entry.guard().hook());
             case Row.Inherited inherited -> List.of(inherited.hook());
             case Row.Head head -> List.of(head.hook());
+            case Row.Loop loop -> List.of(loop.hook());
             case Row.Argument argument -> List.of(argument.hook());
             case Row.Result result -> List.of(result.hook());
             case Row.Exit exit -> List.of(exit.hook());
