@@ -3,6 +3,7 @@ package dev.detsim.junit.entry;
 import dev.detsim.agent.AgentException;
 import dev.detsim.junit.engine.SkipOption;
 import dev.detsim.junit.extension.Requirements;
+import dev.detsim.runner.jvm.launch.ConditionLedger;
 import dev.detsim.runner.jvm.launch.GradleWorker;
 import dev.detsim.runner.jvm.launch.ProofLedger;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Deque;
-import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +24,7 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Fails a launcher session that would pass although {@code detsim.prove} has not checked its report. Only the end of the session comes after
+ * Fails a launcher session that would pass although {@code detsim.prove} has not checked its report, or a condition of {@code detsim.conditions} is unmet. Only the end of the session comes after
  * all engines, and after all classes if the build tool runs them one by one.
  */
 public final class SessionCheck implements LauncherSessionListener {
@@ -34,6 +34,8 @@ public final class SessionCheck implements LauncherSessionListener {
     private final ProofScope scope = new ProofScope(OPEN.isEmpty() ? System.getProperties() : new Properties());
     /** Null unless this session owns the ledger. */
     private @Nullable Path ledger;
+    /** Null unless this session owns the ledger of conditions. */
+    private @Nullable Path conditions;
     private volatile boolean hasRun;
     private volatile boolean hasFailed;
 
@@ -47,6 +49,25 @@ public final class SessionCheck implements LauncherSessionListener {
     @Override
     public void launcherSessionClosed(LauncherSession session) {
         OPEN.remove(this);
+        closeConditions();
+        closeProof();
+    }
+
+    /** A test that fails runs fewer seeds, so the conditions that it has missed are no further error. */
+    private void closeConditions() {
+        if (conditions == null) {
+            return;
+        }
+        System.clearProperty(ConditionLedger.PROPERTY);
+        var met = ConditionLedger.take(conditions);
+        conditions = null;
+        if (hasRun && !hasFailed) {
+            show(met.table());
+            met.error().ifPresent(SessionCheck::fail);
+        }
+    }
+
+    private void closeProof() {
         if (ledger == null) {
             return;
         }
@@ -54,25 +75,41 @@ public final class SessionCheck implements LauncherSessionListener {
         var proof = ProofLedger.take(ledger);
         ledger = null;
         if (hasRun && !hasFailed) {
-            scope.error(proof).map(AgentException::new).ifPresent(error -> {
-                GradleWorker.showFailure(error);
-                throw error;
-            });
-            scope.warning(proof).ifPresent(warning -> {
-                System.err.println(warning);
-                GradleWorker.show(warning);
-            });
+            scope.error(proof).ifPresent(SessionCheck::fail);
+            scope.warning(proof).ifPresent(SessionCheck::show);
+        }
+    }
+
+    private static void fail(String message) {
+        var error = new AgentException(message);
+        GradleWorker.showFailure(error);
+        throw error;
+    }
+
+    private static void show(String text) {
+        System.err.println(text);
+        GradleWorker.show(text);
+    }
+
+    private static Path createLedger(String option, String property) {
+        try {
+            Path file = Files.createTempFile("detsim", ".ledger");
+            System.setProperty(property, file.toString());
+            return file;
+        } catch (IOException e) {
+            throw new UncheckedIOException(option + " needs a temporary file: check java.io.tmpdir", e);
+        }
+    }
+
+    private void prepareConditions() {
+        if (System.getProperty(ConditionLedger.PROPERTY) == null) {
+            conditions = createLedger("detsim.conditions", ConditionLedger.PROPERTY);
         }
     }
 
     private void prepareProof(LauncherDiscoveryRequest request) {
         if (System.getProperty(ProofLedger.PROPERTY) == null) {
-            try {
-                ledger = Files.createTempFile("detsim", ".proof");
-            } catch (IOException e) {
-                throw new UncheckedIOException("detsim.prove needs a temporary file: check java.io.tmpdir", e);
-            }
-            System.setProperty(ProofLedger.PROPERTY, ledger.toString());
+            ledger = createLedger("detsim.prove", ProofLedger.PROPERTY);
         }
         scope.add(request);
     }
@@ -95,9 +132,16 @@ public final class SessionCheck implements LauncherSessionListener {
     public static final class Discovery implements LauncherDiscoveryListener {
         @Override
         public void launcherDiscoveryStarted(LauncherDiscoveryRequest request) {
-            if (Requirements.missing().isEmpty()
-                    && SkipOption.options(request.getConfigurationParameters()).get("detsim.prove").isPresent()) {
-                Optional.ofNullable(OPEN.peekLast()).ifPresent(session -> session.prepareProof(request));
+            SessionCheck session = OPEN.peekLast();
+            if (session == null || !Requirements.missing().isEmpty()) {
+                return;
+            }
+            var options = SkipOption.options(request.getConfigurationParameters());
+            if (options.get("detsim.prove").isPresent()) {
+                session.prepareProof(request);
+            }
+            if (options.get("detsim.conditions").filter(value -> value.strip().equalsIgnoreCase("fail")).isPresent()) {
+                session.prepareConditions();
             }
         }
     }

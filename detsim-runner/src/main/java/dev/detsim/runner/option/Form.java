@@ -57,6 +57,8 @@ public enum Form {
     RACES(RaceRules.EXPECTED, "fail", text -> RaceRules.parse(text).isPresent()),
     /** What a likely bug does. */
     SYMPTOMS(SymptomRules.EXPECTED, "fail", text -> SymptomRules.parse(text).isPresent()),
+    /** What an unmet condition does. */
+    CONDITIONS("warn or fail", "fail", List.of("warn", "fail")::contains),
     /** The exhaustive searches. */
     SEARCHES(Searches.EXPECTED, "faults", text -> Searches.parse(text).isPresent()),
     /** Further main code. */
@@ -104,6 +106,7 @@ public enum Form {
             case MAIN -> MAIN;
             case RACES -> RACES;
             case SYMPTOMS -> SYMPTOMS;
+            case CONDITIONS -> CONDITIONS;
             case PARALLEL -> WORLDS;
             case FORKS -> PROCESSES;
             case DAEMON -> DAEMON;

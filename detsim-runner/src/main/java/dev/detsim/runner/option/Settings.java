@@ -45,10 +45,11 @@ public record Settings(Mode mode, Overrides overrides, Execution execution, Outp
      * @param isExplainSet whether the user has set that time
      * @param check    the fraction of the seeds that the determinism check replays
      * @param budget   the real time for the seeds of all tests together
+     * @param requiresConditions whether a condition that no test has met fails the test run
      */
     public record Execution(OptionalInt parallel, OptionalInt forks, Duration watchdog, Duration explain,
             boolean isExplainSet, double check,
-            Optional<StopAt> stopAt, Optional<Duration> budget) {
+            Optional<StopAt> stopAt, Optional<Duration> budget, boolean requiresConditions) {
     }
 
     /**

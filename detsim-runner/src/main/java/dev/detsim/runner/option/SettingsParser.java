@@ -68,7 +68,7 @@ record SettingsParser(Knobs given) {
                 given.duration(Knob.EXPLAIN).orElseGet(this::usualExplain),
                 given.text(Knob.EXPLAIN).isPresent(),
                 given.share(Knob.CHECK).orElse(0), given.text(Knob.STOP_AT).flatMap(StopAt::parse),
-                given.duration(Knob.BUDGET));
+                given.duration(Knob.BUDGET), given.text(Knob.CONDITIONS).filter("fail"::equals).isPresent());
     }
 
     /** A flaky-test search spends at most a quarter of its time on failures, but enough for a fresh JVM. */

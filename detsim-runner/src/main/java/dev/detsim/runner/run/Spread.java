@@ -42,6 +42,11 @@ public final class Spread {
         return total;
     }
 
+    /** Returns the number of seeds whose value was above 0. */
+    public long positive() {
+        return seeds.tailMap(0L, false).values().stream().mapToLong(Long::longValue).sum();
+    }
+
     /** The value that half of the seeds do not exceed. */
     public long median() {
         var left = (size + 1) / 2;

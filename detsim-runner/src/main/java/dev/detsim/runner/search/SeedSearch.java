@@ -150,6 +150,8 @@ public final class SeedSearch implements Search {
 
     @Override
     public void conclude(TestRecord record) {
+        swept.ifPresent(own -> MetConditions.record(own.result().tally(), own.trial().settings(),
+                own.trial().around().system()));
         swept.map(Swept::result).ifPresent(sweep -> {
             NeverHeld.note(sweep.tally());
             if (sweep.passed()) {

@@ -33,6 +33,7 @@ public final class Summary {
         exploration(result).ifPresent(text::add);
         if (result.passed()) {
             Omissions.lines(result.tally()).map("  "::concat).forEach(text::add);
+            MetConditions.line(result.tally()).ifPresent(text::add);
         }
         FailureGroup.table(test, result.all().failed()).forEach(text::add);
         Novelty.line(result.tally()).ifPresent(text::add);

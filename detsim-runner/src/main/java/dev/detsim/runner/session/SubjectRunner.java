@@ -21,6 +21,7 @@ import dev.detsim.runner.plan.TestNames;
 import dev.detsim.runner.plan.UnusedPlans;
 import dev.detsim.runner.run.RunFiles;
 import dev.detsim.runner.run.Tally;
+import dev.detsim.runner.search.MetConditions;
 import dev.detsim.runner.search.NeverHeld;
 import dev.detsim.runner.search.Summary;
 import java.io.UncheckedIOException;
@@ -310,6 +311,7 @@ public final class SubjectRunner implements AutoCloseable {
                 print("detsim: no simulation has reached Detsim.buggify() at " + String.join(", ", missing));
             }
             NeverHeld.last().ifPresent(this::print);
+            MetConditions.require(settings, around.system()).ifPresent(this::print);
             Summary.jvmWarnings().filter(_ -> hasPlainTests).forEach(this::print);
         }
         settings.execution().budget().ifPresent(budget -> resources.summary().addBudgetFactor(Check.RACES, budget,

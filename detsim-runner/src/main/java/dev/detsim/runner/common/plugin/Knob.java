@@ -54,6 +54,8 @@ public enum Knob {
             "Effect of a data race: a notice, a failure, stale reads, or none"),
     SYMPTOMS("detsim.symptoms", "from the annotation", true,
             "Effect of a symptom that looks like a bug, such as a logged NullPointerException: a notice, a failure, or none"),
+    CONDITIONS("detsim.conditions", "warn", false,
+            "Effect of a Detsim.sometimes or reachable call that no test has met"),
     WATCHDOG("detsim.watchdog", "10s", true,
             "CPU time that a thread may use without reaching a scheduling point"),
     PARALLEL("detsim.parallel", "available processors", false,

@@ -14,6 +14,8 @@ enum Option {
     FORKS("forks=1"),
     SHARDS("shards=2 results={inputs}/results shard=merge"),
     PROVE("prove={inputs}/before.json"),
+    /** Each row meets the only condition, so a passing build must list it as met. */
+    CONDITIONS("conditions=fail"),
     PER_METHOD("perMethod=true"),
     /** Another method of each plain JUnit class starts a process. */
     FALLBACK("");

@@ -1,6 +1,8 @@
 package dev.detsim.tests.verdict;
 
 import static dev.detsim.tests.verdict.Option.BASELINE;
+import static dev.detsim.tests.verdict.Option.CONDITIONS;
+import static dev.detsim.tests.verdict.Option.PROVE;
 import static dev.detsim.tests.verdict.Option.SHARDS;
 import static dev.detsim.tests.verdict.Verdict.FAILED;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -90,6 +92,11 @@ final class PairsTable {
             group.cells().forEach(cell -> cell.disagreement(result).ifPresent(disagreements::add));
             boolean mustFail = group.cells().stream().anyMatch(cell -> cell.expected(result) == FAILED);
             checkStatus(group.column().toString(), result, mustFail ? 1 : 0);
+            boolean isGated = !mustFail && group.column().contains(CONDITIONS) && !group.column().contains(PROVE);
+            if (isGated != result.console().contains(": [sometimes a row runs] at ")) {
+                disagreements.add("%s must list the conditions: %b (%s)".formatted(group.column(), isGated,
+                        result.directory().getFileName()));
+            }
         }
     }
 

@@ -50,6 +50,7 @@ record Row(Search search, Kind kind) {
                 }
 
                 {declaration} throws Exception {
+                    dev.detsim.api.Detsim.sometimes(true, "a row runs");
                     int state = {state};
                     Assumptions.assumeFalse({aborts});
                     assertFalse(hasFirstBug && state == 1);
