@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CustomFaults {
     /** The share of the seeds that have a given custom fault. The others find the bugs that it hides. */
-    private static final double SHARE_OF_SEEDS = 0.75;
+    private static final double SHARE_OF_SEEDS = 0.9;
     /** The mean gap of a seed is half a period of the built-in faults, times 2 to a power below this. */
     private static final int PACES = 3;
     /** The share of the built-in faults that bring the next occurrence forward, so that it meets a system that has not yet noticed them. */

@@ -80,11 +80,11 @@ class CustomFaultTest {
 
     @Tag("slow")
     @Test
-    void threeSeedsInFourHaveIt() {
+    void nineSeedsInTenHaveIt() {
         var body = withFaults(Faults.swarm().only(FaultKind.PAUSE), removal());
         assertThat(IntStream.range(0, 200)
                 .filter(seed -> Simulator.seed(seed).run(body).counters().containsKey("drawn.custom remove")).count())
-                .isBetween(131L, 169L);
+                .isBetween(167L, 193L);
     }
 
     @Tag("slow")
