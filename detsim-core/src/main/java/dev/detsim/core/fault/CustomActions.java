@@ -6,11 +6,15 @@ import dev.detsim.CustomFault;
 import dev.detsim.core.access.WorldAccess;
 import dev.detsim.core.node.SimNode;
 import dev.detsim.core.plan.FaultEvent;
+import dev.detsim.core.time.Clock;
 import dev.detsim.core.trace.CounterNames;
 import dev.detsim.core.trace.Durations;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
-import dev.detsim.core.world.World;
+import dev.detsim.core.world.diagnostics.EventLog;
+import dev.detsim.core.world.diagnostics.RunLog;
+import dev.detsim.core.world.injection.Choices;
+import dev.detsim.core.world.injection.Effects;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,26 +38,37 @@ public final class CustomActions {
     /** Maximum number of causes that are searched for a failed assertion. A chain can be circular. */
     private static final int MOST_CAUSES = 20;
 
-    private final World world;
+    private final Clock clock;
+    private final Choices choices;
+    private final Effects effects;
+    private final RunLog log;
+    private final EventLog events;
+    private final SimNode test;
     private final WorldAccess access;
     private final List<Occurrence> inForce = new ArrayList<>();
 
-    /** Creates the runner for a world. */
-    public CustomActions(World world, WorldAccess access) {
-        this.world = world;
+    /** Creates a runner whose threads belong to the node {@code test}. */
+    public CustomActions(Clock clock, Choices choices, Effects effects, RunLog log, EventLog events, SimNode test,
+            WorldAccess access) {
+        this.clock = clock;
+        this.choices = choices;
+        this.effects = effects;
+        this.log = log;
+        this.events = events;
+        this.test = test;
         this.access = access;
     }
 
     /** Begins a fault between two steps. {@code onFinish} runs after its last action. */
     void begin(CustomFault fault, FaultEvent event, SimNode target, Runnable onFinish) {
-        world.log.count(CounterNames.INJECTED + event.name(), 1);
-        world.log.fold(Kind.FAULT, event.name().hashCode() * 31L + target.host().number());
-        world.choices.struck(event);
-        world.effects.callSites.add(event);
+        log.count(CounterNames.INJECTED + event.name(), 1);
+        log.fold(Kind.FAULT, event.name().hashCode() * 31L + target.host().number());
+        choices.struck(event);
+        effects.callSites.add(event);
         var occurrence = new Occurrence(fault, event, target);
         inForce.add(occurrence);
         occurrence.note(true);
-        world.nodes.test().spawn("fault-driver", () -> {
+        test.spawn("fault-driver", () -> {
             occurrence.drive();
             occurrence.note(false);
             inForce.remove(occurrence);
@@ -65,7 +80,7 @@ public final class CustomActions {
     /** Ends the faults in force. A connection that a fault has broken can block an end until TCP gives up, so a second wait follows that. */
     void finish() {
         List.copyOf(inForce).forEach(occurrence -> occurrence.ending.countDown());
-        long start = world.clock.now();
+        long start = clock.now();
         long wait = Math.min(LONGEST_WAIT, (access.timeLimit().toNanos() - start) / 4);
         try {
             if (!awaitAll(start + wait)) {
@@ -81,7 +96,7 @@ public final class CustomActions {
 
     private boolean awaitAll(long deadline) throws InterruptedException {
         for (Occurrence occurrence : List.copyOf(inForce)) {
-            var _ = occurrence.finished.await(deadline - world.clock.now(), TimeUnit.NANOSECONDS);
+            var _ = occurrence.finished.await(deadline - clock.now(), TimeUnit.NANOSECONDS);
         }
         return inForce.isEmpty();
     }
@@ -104,7 +119,7 @@ public final class CustomActions {
         }
 
         void note(boolean begins) {
-            world.events.add(Kind.FAULT, target.name(), null,
+            events.add(Kind.FAULT, target.name(), null,
                     () -> new Payload.FaultChange(text, begins, Optional.empty()));
         }
 
@@ -112,7 +127,7 @@ public final class CustomActions {
             access.drivesWorkload();
             try {
                 if (attempt(fault.start())) {
-                    world.log.count(CounterNames.EFFECTIVE + event.name(), 1);
+                    log.count(CounterNames.EFFECTIVE + event.name(), 1);
                 }
                 if (fault.end().isPresent()) {
                     var _ = ending.await(event.duration(), TimeUnit.NANOSECONDS);
@@ -129,14 +144,14 @@ public final class CustomActions {
         /** Returns whether the action has returned normally and in time. */
         private boolean attempt(CustomFault.Action action) throws InterruptedException {
             boolean[] hasReturned = {false};
-            Thread thread = requireNonNull(world.nodes.test().spawn(fault.name(), () -> {
+            Thread thread = requireNonNull(test.spawn(fault.name(), () -> {
                 try {
                     action.run(target);
                     hasReturned[0] = true;
                 } catch (Exception e) {
                     threw(e);
                 } catch (AssertionError e) {
-                    world.integration().fail(e);
+                    access.fail(e);
                 }
             }).facade());
             if (!thread.join(TIMEOUT)) {
@@ -148,8 +163,8 @@ public final class CustomActions {
         private void threw(Exception exception) {
             latest = exception;
             Stream.<Throwable>iterate(exception, cause -> cause != null, Throwable::getCause).limit(MOST_CAUSES)
-                    .filter(AssertionError.class::isInstance).findFirst().ifPresent(world.integration()::fail);
-            world.log.count(CounterNames.CUSTOM_THROWS + event.name() + " " + exception.getClass().getName(), 1);
+                    .filter(AssertionError.class::isInstance).findFirst().ifPresent(access::fail);
+            log.count(CounterNames.CUSTOM_THROWS + event.name() + " " + exception.getClass().getName(), 1);
         }
 
         AssertionError unfinished(long waited) {

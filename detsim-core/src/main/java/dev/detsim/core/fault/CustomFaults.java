@@ -146,7 +146,8 @@ public final class CustomFaults {
             timer = clock.after(Math.max(0, event.at() - clock.now()), () -> {
                 timer = null;
                 SimNode target =
-                        targets.stream().filter(node -> event.targets().contains(node.name())).findFirst().orElseThrow();
+                        targets.stream().filter(node -> event.targets().contains(node.name())).findFirst()
+                                .orElseThrow();
                 actions.begin(fault, event, target, this::scheduleNext);
             });
         }

@@ -142,7 +142,8 @@ public final class FaultReach {
             case RESET, RESET_ONE_WAY, SILENT_CONNECTION, HOLD, ERROR_REPLY -> ends > 0;
             case PARTITION, PARTITION_ONE_WAY, BRIDGE, MAJORITIES_RING, SLOW_LINK ->
                 ends == Math.min(2, targets.size());
-            case KILL, POWER_OFF, PAUSE, CLOCK_JUMP, DISK_STALL, DISK_ERROR, SLOW_STATEMENT, ROLLING_RESTART, CUSTOM -> false;
+            case KILL, POWER_OFF, PAUSE, CLOCK_JUMP, DISK_STALL, DISK_ERROR, SLOW_STATEMENT, ROLLING_RESTART, CUSTOM ->
+                false;
         };
     }
 

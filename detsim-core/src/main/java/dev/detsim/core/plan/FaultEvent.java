@@ -86,7 +86,8 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** Returns a copy that waits for so many of these. */
     public FaultEvent before(Counting counted, int number) {
-        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted, ofCall, steady, custom);
+        return new FaultEvent(kind, at, duration, targets, strength, number, Optional.empty(), counted, ofCall, steady,
+                custom);
     }
 
     /** Returns a copy with another duration, in nanoseconds. */
@@ -131,7 +132,8 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
     /** Returns a copy with another time, in nanoseconds, if it has one. */
     public FaultEvent movedTo(long time) {
         return isTimed()
-                ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall, steady, custom)
+                ? new FaultEvent(kind, time, duration, targets, strength, effect, place, counting, ofCall, steady,
+                        custom)
                 : this;
     }
     /** One that strikes at its time, or at an effect after it. */
@@ -152,7 +154,8 @@ public record FaultEvent(FaultKind kind, long at, long duration, List<String> ta
 
     /** The same at a place of the program, from which on it lasts so long, in nanoseconds. */
     public FaultEvent before(Place where, long lasts) {
-        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall, steady, custom);
+        return new FaultEvent(kind, 0, lasts, targets, strength, 0, Optional.of(where), Counting.EFFECT, ofCall, steady,
+                custom);
     }
 
     @Override

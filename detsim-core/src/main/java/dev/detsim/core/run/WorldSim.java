@@ -133,7 +133,8 @@ final class WorldSim implements Sim {
         var own = Arrays.asList(requireNonNull(custom, "custom faults [null]: expected zero or more CustomFaults"));
         CustomFaults.check(faults, own);
         own.forEach(fault -> customNames.add(fault.name()));
-        var timelines = new CustomFaults(world.clock, new CustomActions(world, WorldAccess.of(this)), checked);
+        var timelines = new CustomFaults(world.clock, new CustomActions(world.clock, world.choices, world.effects,
+                world.log, world.events, nodes.test(), WorldAccess.of(this)), checked);
         Nemesis next = new Nemesis(world.clock, world.choices, world.effects, world.log,
                 new FaultActions(world.effects, world.drivers, nodes, checked, reach), reach, timelines);
         String stream = episodes.nextFaultStream();

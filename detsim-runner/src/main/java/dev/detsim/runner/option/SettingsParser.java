@@ -68,7 +68,13 @@ record SettingsParser(Knobs given) {
                 given.duration(Knob.EXPLAIN).orElseGet(this::usualExplain),
                 given.text(Knob.EXPLAIN).isPresent(),
                 given.share(Knob.CHECK).orElse(0), given.text(Knob.STOP_AT).flatMap(StopAt::parse),
-                given.duration(Knob.BUDGET), given.text(Knob.CONDITIONS).filter("fail"::equals).isPresent());
+                given.duration(Knob.BUDGET), requiresConditions());
+    }
+
+    /** A replay, a shard or the verification of a fix runs only a part of the seeds. */
+    private boolean requiresConditions() {
+        return given.text(Knob.CONDITIONS).filter("fail"::equals).isPresent()
+                && (mode() instanceof Mode.Sweep || mode() instanceof Mode.Merge);
     }
 
     /** A flaky-test search spends at most a quarter of its time on failures, but enough for a fresh JVM. */

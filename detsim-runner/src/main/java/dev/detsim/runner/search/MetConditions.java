@@ -1,11 +1,11 @@
 package dev.detsim.runner.search;
 
 import dev.detsim.core.run.AssertionPlaces;
+import dev.detsim.core.secret.Secrets;
 import dev.detsim.runner.common.Figures;
 import dev.detsim.runner.common.Plain;
 import dev.detsim.runner.jvm.launch.ConditionLedger;
 import dev.detsim.runner.jvm.launch.ConditionLedger.Entry;
-import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.run.Spread;
 import dev.detsim.runner.run.Tally;
@@ -37,37 +37,35 @@ public final class MetConditions {
 
     /** Adds the conditions of a sweep to the ledger. */
     static void record(Tally tally, Settings settings, Properties system) {
-        if (areRequired(settings)) {
+        if (settings.execution().requiresConditions()) {
             ConditionLedger.add(system, entries(tally));
         }
     }
 
     /** Adds the conditions of all loaded classes to the ledger. Returns a warning if no test framework reads one. */
     public static Optional<String> require(Settings settings, Properties system) {
-        if (!areRequired(settings)) {
+        if (!settings.execution().requiresConditions()) {
             return Optional.empty();
         }
         var places = AssertionPlaces.all().entrySet().stream().filter(place -> isCondition(place.getKey()))
-                .map(place -> new Entry(Plain.line(place.getKey()),
+                .map(place -> new Entry(shown(place.getKey()),
                         place.getValue().getFileName() + ":" + place.getValue().getLineNumber(), false, 0))
                 .toList();
         return ConditionLedger.add(system, places) ? Optional.empty()
                 : Optional.of(Plain.WARNING + "detsim.conditions=fail has no effect without JUnit 5.8 or later");
     }
 
-    /** A replay, a shard or the verification of a fix runs only a part of the seeds. */
-    private static boolean areRequired(Settings settings) {
-        return settings.execution().requiresConditions()
-                && (settings.mode() instanceof Mode.Sweep || settings.mode() instanceof Mode.Merge);
-    }
-
     private static List<Entry> entries(Tally tally) {
         var met = tally.everCounted();
         return Stream.concat(tally.counters().keySet().stream(), met.stream()).filter(MetConditions::isCondition)
                 .sorted().distinct()
-                .map(name -> new Entry(Plain.line(name), "", met.contains(name),
+                .map(name -> new Entry(shown(name), "", met.contains(name),
                         Optional.ofNullable(tally.counters().get(name)).map(Spread::positive).orElse(0L)))
                 .toList();
+    }
+
+    private static String shown(String counter) {
+        return Plain.line(Secrets.mask(counter));
     }
 
     private static boolean isCondition(String counter) {

@@ -23,7 +23,8 @@ class SeedBoundaryTest {
     private static final List<String> TIMING = List.of("Schedule", "WakeUps", "Processors", "Choices", "ProcessRuntime",
             "SimThread", "Containers", "MemoryDiagnostics", "WorldContext", "HostDisks");
     /** These run only for a test that has a {@code Sim}, or in a search that does not skip seeds. */
-    private static final List<String> NOT_IN_PLAIN_SEEDS = List.of("WorldSim", "Nemesis", "CustomFaults", "CallSites", "Variants");
+    private static final List<String> NOT_IN_PLAIN_SEEDS =
+            List.of("WorldSim", "Nemesis", "CustomFaults", "CallSites", "Variants");
     /** These create the {@link Seed}, or name the seed in plans and output. {@code Detsim.where} records its own use of {@code RunLog}. */
     private static final List<String> NAMING =
             List.of("World", "WorldRun", "RunOptions", "RunPlan", "PlanText", "RunLog",

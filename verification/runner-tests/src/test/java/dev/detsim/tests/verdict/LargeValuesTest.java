@@ -43,7 +43,8 @@ class LargeValuesTest {
             assertThat(values.decode(values.encode(Long.MIN_VALUE))).isEqualTo(Long.MIN_VALUE);
             assertThatThrownBy(() -> values.decode(values.encode(7) + "x")).isInstanceOf(AssertionError.class)
                     .hasMessageContaining("differs from the written [7");
-            assertThatThrownBy(() -> values.decode("")).hasMessage("corrupt value: no client has written [] of 0 bytes");
+            assertThatThrownBy(() -> values.decode(""))
+                    .hasMessage("corrupt value: no client has written [] of 0 bytes");
             assertThatThrownBy(() -> LargeValues.upTo(63, sim)).hasMessageContaining("[63] bytes: expected 64 to");
         });
     }

@@ -2,8 +2,8 @@ package dev.detsim.tests.faults;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.detsim.Delays;
 import dev.detsim.CustomFault;
+import dev.detsim.Delays;
 import dev.detsim.FaultKind;
 import dev.detsim.Faults;
 import dev.detsim.Node;
@@ -43,7 +43,8 @@ class NemesisTest {
     /** No node of a sweep runs statements. {@link SlowStatementsTest} covers that kind, and {@link RollingRestartTest} the other opt-in kind. */
     private static final Set<FaultKind> APPLICABLE =
             EnumSet.complementOf(
-                    EnumSet.of(FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART, FaultKind.ERROR_REPLY, FaultKind.CUSTOM));
+                    EnumSet.of(FaultKind.SLOW_STATEMENT, FaultKind.ROLLING_RESTART, FaultKind.ERROR_REPLY,
+                            FaultKind.CUSTOM));
     private static final int KINDS = APPLICABLE.size();
     private static final Duration FAULTY = Duration.ofSeconds(3);
     /** Threads that are held up at each turn have started and answered by then. */
@@ -177,7 +178,8 @@ class NemesisTest {
         passed(seed, sim -> {
             List<Node> nodes = Echo.start(sim, NODES);
             var statements = nodes.stream().map(WorldAccess.of(sim)::slowStatements).toList();
-            sim.faults(faults.pace(Duration.ofMillis(20), Duration.ofSeconds(5)).quorum(1), nodes, custom.toArray(CustomFault[]::new));
+            sim.faults(faults.pace(Duration.ofMillis(20), Duration.ofSeconds(5)).quorum(1), nodes,
+                    custom.toArray(CustomFault[]::new));
             Thread.sleep(FAULTY);
             sim.heal();
             assertThat(nodes).allMatch(Node::isRunning);

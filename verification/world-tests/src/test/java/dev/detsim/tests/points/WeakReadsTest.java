@@ -49,7 +49,8 @@ class WeakReadsTest {
 
     private static boolean fails(SimBody body, String points, int seeds) {
         return IntStream.range(0, seeds)
-                .mapToObj(seed -> PlanText.parse("format 9\nseed " + seed + "\nswitches accesses 0 starts 4 others 16" + points))
+                .mapToObj(seed -> PlanText
+                        .parse("format 9\nseed " + seed + "\nswitches accesses 0 starts 4 others 16" + points))
                 .anyMatch(plan -> !Worlds.run(RunOptions.of(plan), body).passed());
     }
 
@@ -196,7 +197,8 @@ class WeakReadsTest {
     /** The queue never has more than three elements. */
     private static void rotate(Queue<Integer> queue, ToIntFunction<Queue<Integer>> size) throws InterruptedException {
         queue.addAll(List.of(1, 2, 3));
-        check(() -> size.applyAsInt(queue) <= 3, () -> IntStream.range(0, ROUNDS).forEach(_ -> queue.add(queue.remove())));
+        check(() -> size.applyAsInt(queue) <= 3,
+                () -> IntStream.range(0, ROUNDS).forEach(_ -> queue.add(queue.remove())));
     }
 
     private static Stream<Case> maps() {
