@@ -2,7 +2,6 @@ package java.lang;
 
 import dev.detsim.hooks.Nullable;
 import java.lang.reflect.Field;
-import java.util.concurrent.atomic.LongAdder;
 import jdk.internal.misc.Unsafe;
 import jdk.internal.vm.annotation.DontInline;
 import jdk.internal.vm.annotation.ForceInline;
@@ -12,7 +11,8 @@ import jdk.internal.vm.annotation.ForceInline;
  * each weakly consistent result, so a real JVM can return it too.
  *
  * <p>Only the collection that the program has last called, or passed to the JDK, gets these points. The JDK's caches must get none, because they
- * are filled only once in a JVM.
+ * are filled only once in a JVM. A write passes exactly one point, before its count changes or else at its end, so a collection that outlives
+ * a run and is only written does not change the next run.
  */
 public final class DetsimCollectionHooks {
     private static final int SITE = "collection".hashCode() << 1;
@@ -36,21 +36,48 @@ public final class DetsimCollectionHooks {
         }
     }
 
+    /** Called at the start of a method that may change a count. */
+    @ForceInline
+    public static void writes(Object collection) {
+        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.ownMark() != null) {
+            beginWrite(collection);
+        }
+    }
+
+    /** Passes on the result of such a method of a map. */
+    @ForceInline
+    public static @Nullable Object wrote(@Nullable Object result, Object map) {
+        added(map, 0L);
+        return result;
+    }
+
+    /** Called at the end of such a method of a counter. */
+    @ForceInline
+    public static void added(Object counter, long value) {
+        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.ownMark() != null) {
+            endWrite(counter);
+        }
+    }
+
+    /** Does the same for a counter of doubles. */
+    @ForceInline
+    public static void addedDouble(Object counter, double value) {
+        added(counter, 0L);
+    }
+
+    /** Called before the compare-and-set of a counter that has no cells. A skip list counts its entries with a {@code LongAdder}. */
+    @ForceInline
+    public static void counts(Object counter) {
+        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.ownMark() != null) {
+            passBeforeCount(counter);
+        }
+    }
+
     /** Replaces the compare-and-set with which a {@code ConcurrentHashMap} counts a change. */
     @ForceInline
     public static boolean countsEntry(Unsafe unsafe, Object counter, long offset, long expected, long next) {
-        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.ownMark() != null) {
-            passBeforeCount(counter, offset, next - expected);
-        }
+        counts(counter);
         return unsafe.compareAndSetLong(counter, offset, expected, next);
-    }
-
-    /** Called before the compare-and-set of an adder or accumulator that has no cells. A skip list counts its entries with a {@code LongAdder}. */
-    @ForceInline
-    public static void adds(Object adder, long expected, long next) {
-        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.ownMark() != null) {
-            passBeforeCount(adder, Parts.BASE, adder instanceof LongAdder ? next - expected : 0);
-        }
     }
 
     /** Returns the hash that selects a thread's cell. The probes of simulated threads are all odd, so two cells would never both be used. */
@@ -58,24 +85,49 @@ public final class DetsimCollectionHooks {
         return DetsimMode.inWorld() ? Integer.rotateRight(probe, 1) : probe;
     }
 
-    /** A thread that is killed here still counts its entry, because other nodes can share the map. */
     @DontInline
-    private static void passBeforeCount(Object counter, long offset, long change) {
-        try {
-            pass(counter, false);
-        } catch (Error e) {
-            Unsafe.getUnsafe().getAndAddLong(counter, offset, change);
-            throw e;
+    private static void pass(Object part, boolean isIterator) {
+        DetsimContinuation thread = DetsimAccessPoints.inPlainWorld(SITE);
+        if (thread != null && !(isIterator && part == thread.called) && part != thread.written
+                && isOfProgram(part, thread)) {
+            DetsimCallPoints.rare(DetsimLogCalls.site(SITE));
+        }
+    }
+
+    private static boolean isOfProgram(Object part, DetsimContinuation thread) {
+        Object core = Parts.coreOf(part);
+        return !thread.dead && (core == Parts.coreOf(thread.called) || core == Parts.coreOf(thread.passed));
+    }
+
+    @DontInline
+    private static void beginWrite(Object collection) {
+        DetsimContinuation thread = DetsimAccessPoints.inPlainWorld(SITE);
+        if (thread != null && isOfProgram(collection, thread)
+                && (collection == thread.written || collection != Parts.coreOf(thread.written))) {
+            thread.written = collection;
+            thread.owesPoint = true;
         }
     }
 
     @DontInline
-    private static void pass(Object part, boolean isIterator) {
+    private static void passBeforeCount(Object counter) {
         DetsimContinuation thread = DetsimAccessPoints.inPlainWorld(SITE);
-        if (thread != null && !thread.dead && !(isIterator && part == thread.called)) {
-            Object core = Parts.coreOf(part);
-            if (core == Parts.coreOf(thread.called) || core == Parts.coreOf(thread.passed)) {
-                DetsimCallPoints.rare(DetsimLogCalls.site(SITE));
+        if (thread != null && thread.owesPoint
+                && (counter == thread.written || counter == Parts.coreOf(thread.written))) {
+            thread.owesPoint = false;
+            DetsimCallPoints.accessWithoutDying(DetsimLogCalls.site(SITE));
+        }
+    }
+
+    /** A thread that is killed within a write ends only here, because other nodes can share the collection and need its count. */
+    @DontInline
+    private static void endWrite(Object collection) {
+        DetsimContinuation thread = DetsimAccessPoints.inPlainWorld(SITE);
+        if (thread != null && collection == thread.written) {
+            passBeforeCount(collection);
+            thread.written = null;
+            if (thread.dead) {
+                throw thread.world.deathOf(thread);
             }
         }
     }
@@ -85,7 +137,6 @@ public final class DetsimCollectionHooks {
         private static final Unsafe U = Unsafe.getUnsafe();
         private static final Class<?>[] TYPES;
         private static final long[] OFFSETS;
-        static final long BASE;
 
         static {
             DetsimMode.enterReal();
@@ -108,7 +159,6 @@ public final class DetsimCollectionHooks {
                     TYPES[i] = links[i].getDeclaringClass();
                     OFFSETS[i] = U.objectFieldOffset(links[i]);
                 }
-                BASE = DetsimMembers.offset("java.util.concurrent.atomic.Striped64", "base");
             } finally {
                 DetsimMode.exitReal();
             }

@@ -62,16 +62,16 @@ public final class AccessPoints {
     private void insertBefore(MethodInsnNode call) {
         switch (SharedCalls.PRODUCT.when(call.owner, call.name)) {
             case ALWAYS -> {
-                access(call, SHARED);
                 if (memory.hasPoints() && hasPointsInside(call.owner)) {
                     passReceiver(call, sites.passedTo(call));
                 }
+                access(call, SHARED);
             }
             case SHARED -> {
-                insertBefore(call, memory.call());
                 if (memory.isLookedAtAlways()) {
                     passReceiver(call, 0);
                 }
+                insertBefore(call, memory.call());
             }
             case MEMORY -> {
                 if (memory.hasPoints()) {

@@ -3,6 +3,7 @@ package dev.detsim.tests.points;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.detsim.Node;
+import dev.detsim.RunResult;
 import dev.detsim.SimBody;
 import dev.detsim.core.plan.PlanText;
 import dev.detsim.core.plan.RunOptions;
@@ -48,10 +49,12 @@ class WeakReadsTest {
     }
 
     private static boolean fails(SimBody body, String points, int seeds) {
-        return IntStream.range(0, seeds)
-                .mapToObj(seed -> PlanText
-                        .parse("format 9\nseed " + seed + "\nswitches accesses 0 starts 4 others 16" + points))
-                .anyMatch(plan -> !Worlds.run(RunOptions.of(plan), body).passed());
+        return IntStream.range(0, seeds).anyMatch(seed -> !run(seed, points, body).passed());
+    }
+
+    private static RunResult run(int seed, String points, SimBody body) {
+        var plan = PlanText.parse("format 9\nseed " + seed + "\nswitches accesses 0 starts 4 others 16" + points);
+        return Worlds.run(RunOptions.of(plan), body);
     }
 
     static Stream<Case> weakReads() {
@@ -100,6 +103,31 @@ class WeakReadsTest {
                 assertThat(map.size()).isEqualTo(map.keySet().toArray().length);
             }
         }, FINE, 50)).isFalse();
+    }
+
+    @Test
+    void aMapCanHaveAnEntryThatItsSizeLacks() {
+        for (int kind : List.of(0, 1)) {
+            assertThat(fails(_ -> {
+                var map = sharedMaps().get(kind);
+                check(() -> !map.containsKey(1) || map.size() == 1, () -> map.put(1, 1));
+            }, FINE, SEEDS)).isTrue();
+        }
+    }
+
+    /** Tests collect the outcomes of their seeds in this way. */
+    @Test
+    void writesToCollectionsThatOutliveARunDoNotChangeTheNext() {
+        for (int seed = 0; seed < 30; seed++) {
+            var maps = sharedMaps();
+            var adder = new LongAdder();
+            IntConsumer write = key -> {
+                maps.forEach(map -> map.put(16 * key, key));
+                adder.increment();
+            };
+            SimBody body = _ -> handOver(write, write, () -> true);
+            assertThat(run(seed, FINE, body).hash()).isEqualTo(run(seed, FINE, body).hash());
+        }
     }
 
     private static List<Map<Integer, Integer>> sharedMaps() {
