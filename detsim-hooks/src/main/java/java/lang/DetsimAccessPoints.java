@@ -175,8 +175,16 @@ public final class DetsimAccessPoints {
     }
 
     /** Called before a call that already has its point, so that others may also run within the call. */
+    @ForceInline
     public static void receiver(Object target, int site) {
-        if (plainWorlds != 0 && ownMark() != null && inPlainWorld(site) instanceof DetsimContinuation thread) {
+        if (plainWorlds != 0 && ownMark() != null) {
+            noteReceiver(target, site);
+        }
+    }
+
+    @DontInline
+    private static void noteReceiver(Object target, int site) {
+        if (inPlainWorld(site) instanceof DetsimContinuation thread) {
             thread.called = target;
         }
     }

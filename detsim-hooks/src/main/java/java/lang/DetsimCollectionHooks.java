@@ -47,7 +47,9 @@ public final class DetsimCollectionHooks {
     /** Passes on the result of such a method of a map. */
     @ForceInline
     public static @Nullable Object wrote(@Nullable Object result, Object map) {
-        added(map, 0L);
+        if (DetsimAccessPoints.plainWorlds != 0 && DetsimAccessPoints.ownMark() != null) {
+            endWrite(map);
+        }
         return result;
     }
 
@@ -95,8 +97,11 @@ public final class DetsimCollectionHooks {
     }
 
     private static boolean isOfProgram(Object part, DetsimContinuation thread) {
+        if (thread.dead || part == thread.called) {
+            return !thread.dead;
+        }
         Object core = Parts.coreOf(part);
-        return !thread.dead && (core == Parts.coreOf(thread.called) || core == Parts.coreOf(thread.passed));
+        return core == Parts.coreOf(thread.called) || core == Parts.coreOf(thread.passed);
     }
 
     @DontInline
@@ -166,7 +171,7 @@ public final class DetsimCollectionHooks {
 
         static @Nullable Object coreOf(@Nullable Object part) {
             Object core = part;
-            for (int i = 0; i < TYPES.length; i++) {
+            for (int i = 0; core != null && i < TYPES.length; i++) {
                 Object next = TYPES[i].isInstance(core) ? U.getReference(core, OFFSETS[i]) : null;
                 core = next == null ? core : next;
             }

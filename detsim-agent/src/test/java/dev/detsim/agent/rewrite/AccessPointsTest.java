@@ -117,7 +117,8 @@ class AccessPointsTest {
         assertThat(points("elements", AccessLevel.OWN)).contains("plain before IALOAD", "plain before IASTORE");
         assertThat(points("volatiles", AccessLevel.OWN)).containsExactly("access before GETFIELD shown",
                 "access before PUTFIELD shown");
-        assertThat(points("maps", AccessLevel.OWN)).containsExactly("access before put", "ownCall before replace",
+        assertThat(points("maps", AccessLevel.OWN)).containsExactly("receiver before LDC", "access before put",
+                "ownCall before replace",
                 "plainCall before clear");
     }
 
@@ -134,7 +135,8 @@ class AccessPointsTest {
                 "access before PUTFIELD numbers", "access before PUTFIELD plain");
         assertThat(points("elements", AccessLevel.MEMORY)).containsExactly("access before IALOAD",
                 "access before IASTORE");
-        assertThat(points("maps", AccessLevel.MEMORY)).containsExactly("access before put", "access before replace",
+        assertThat(points("maps", AccessLevel.MEMORY)).containsExactly("receiver before LDC", "access before put",
+                "receiver before LDC", "access before replace",
                 "access before clear");
     }
 }

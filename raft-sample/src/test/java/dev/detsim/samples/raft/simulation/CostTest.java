@@ -49,13 +49,13 @@ class CostTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            raft,        46739,   1579,  3180
+            raft,        54787,   1537,  2829
             idle,           56,   1174, 23155
             echo,        34284,    923,   208
             timers,      17448,    294,   152
             pool,        30609,    389,   385
             journal,      3250,   3260,  3813
-            computation,    88, 699440,  9900
+            computation,    88, 772199,  9900
             arithmetic,      8, 802209, 95499
             arithmetic-beside-plain-points, 8, 1402235, 95470
             """)

@@ -33,7 +33,8 @@ class OutputBoundaryTest {
     private static final List<String> NO_DATA = List.of("Agents", "BuildMemory", "ChildJvm", "Connection", "DaemonLog",
             "DaemonMain", "Daemons", "Execution",
             "HashFile", "HostMain", "HostServer",
-            "MemoryLimit", "OrdinaryReplay", "ProjectJvm", "ProofLedger", "ConditionLedger", "ReplayMain", "SearchMemory", "SessionCheck",
+            "MemoryLimit", "OrdinaryReplay", "ProjectJvm", "ProofLedger", "ConditionLedger", "ReplayMain",
+            "SearchMemory", "SessionCheck",
             "Simulator", "SkipOption",
             "SweepDate", "SweepReplay", "TestHosts", "WorkLength");
     /** They write inside a world, or temporary files for another process that only the user can read. */
