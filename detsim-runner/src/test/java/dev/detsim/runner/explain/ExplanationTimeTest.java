@@ -17,7 +17,7 @@ class ExplanationTimeTest {
         var total = Duration.ofMinutes(5);
         var time = new ExplanationTime(
                 new Settings.Execution(OptionalInt.empty(), OptionalInt.empty(), Duration.ofSeconds(10), total,
-                        isSet, 0, Optional.empty(), Optional.empty()));
+                        isSet, 0, Optional.empty(), Optional.empty(), false));
         time.charge(Stage.SHRINKING, total.toNanos());
         return time;
     }

@@ -42,7 +42,7 @@ class KnobPropertiesTest {
             case DURATION, PERIOD -> knobs.duration(knob).toString();
             case SHARE -> knobs.share(knob).toString();
             case FLAG -> Boolean.toString(knobs.isOn(knob));
-            case OUTPUT, DAEMON, DELAYS, RACES, SYMPTOMS, DATE, STOP, SHARD, MAIN, TEXT, LIMIT, FACTOR ->
+            case OUTPUT, DAEMON, DELAYS, RACES, SYMPTOMS, CONDITIONS, DATE, STOP, SHARD, MAIN, TEXT, LIMIT, FACTOR ->
                 knobs.text(knob).toString();
         };
     }
