@@ -22,6 +22,11 @@ final class ClientSymptoms {
         kind = arguments < 0 ? task.kind().replace(' ', '-') : task.kind().substring(0, arguments);
     }
 
+    /** Returns the kind of the current task, as one word. */
+    String kind() {
+        return kind;
+    }
+
     void succeeded() {
         hasSucceeded = true;
     }

@@ -21,6 +21,7 @@ final class Reader<C extends WorkloadClient, I, O> {
     private final Client<C, I, O> client;
     private final WorkloadRun<C, I, O> run;
     private final Sessions<C, I, O> sessions;
+    private final ClientSymptoms symptoms;
     /** The next read-back; an empty one ends the driver. */
     private final BlockingQueue<Optional<ReadBack<C, I, O>>> next = new LinkedBlockingQueue<>();
     private @Nullable Driver driver;
@@ -41,7 +42,8 @@ final class Reader<C extends WorkloadClient, I, O> {
         this.client = client;
         this.run = run;
         name = name(client.index);
-        var recorder = new Recorder<>(name, run, new ClientSymptoms(WorldAccess.of(run.sim), run.tally, false));
+        symptoms = new ClientSymptoms(WorldAccess.of(run.sim), run.tally, false);
+        var recorder = new Recorder<>(name, run, symptoms);
         sessions = new Sessions<>(name, client.index, run.workload.options,
                 () -> new Session<>(this::connect, recorder, run.assertions));
     }
@@ -119,6 +121,7 @@ final class Reader<C extends WorkloadClient, I, O> {
 
         private void perform(ReadBack<C, I, O> read) throws InterruptedException {
             run.suspects.starts(name, read.name, read.task.kind());
+            symptoms.starts(read.task);
             if (sessions.perform(read.task).isSuccess()) {
                 WorldAccess.of(run.sim).operationSucceeded();
             }

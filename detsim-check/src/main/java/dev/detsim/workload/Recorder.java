@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records the operations of one client in the history, and as events for the trace viewer. It updates the history outside the simulation, so
@@ -25,11 +26,14 @@ final class Recorder<I, O> {
     private final WorldAccess world;
     private final Suspects suspects;
     private final ClientSymptoms symptoms;
+    /** False for the calls of a data structure, which have no connections. */
+    private final boolean isRemote;
 
     Recorder(String client, WorkloadRun<?, I, O> run, ClientSymptoms symptoms) {
         this.client = client;
         this.symptoms = symptoms;
         suspects = run.suspects;
+        isRemote = !run.workload.isLocal();
         history = run.history;
         access = run.access;
         neverHappened = run.workload.options.neverHappened;
@@ -64,6 +68,9 @@ final class Recorder<I, O> {
         int timeouts = symptoms.timeouts();
         var invocation = begin(input);
         O output;
+        if (isRemote) {
+            world.operationStarts(client, symptoms.kind());
+        }
         try {
             output = call.call();
         } catch (Exception e) {
@@ -71,6 +78,7 @@ final class Recorder<I, O> {
             var thrown = e instanceof NotApplied && e.getCause() instanceof Exception cause ? cause : e;
             boolean hadNoEffect = e instanceof NotApplied || neverHappened.test(e);
             symptoms.threw(thrown, hadNoEffect, timeouts);
+            noteEnd(thrown);
             if (hadNoEffect) {
                 end(invocation, Invocation::fail, Phase.FAILED, () -> input + " -> failed: " + thrown);
             } else {
@@ -78,8 +86,15 @@ final class Recorder<I, O> {
             }
             throw thrown;
         }
+        noteEnd(null);
         end(invocation, open -> open.ok(output), Phase.OK, () -> input + " -> " + result.apply(output));
         return output;
+    }
+
+    private void noteEnd(@Nullable Exception thrown) {
+        if (isRemote) {
+            world.operationEnds(thrown);
+        }
     }
 
     private Invocation<I, O> begin(I input) {

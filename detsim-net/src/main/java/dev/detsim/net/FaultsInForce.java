@@ -3,7 +3,9 @@ package dev.detsim.net;
 import dev.detsim.Fault;
 import dev.detsim.Node;
 import dev.detsim.Packet;
+import dev.detsim.Verdict;
 import dev.detsim.core.driver.DriverContext;
+import dev.detsim.core.driver.FaultImpacts;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Kind;
@@ -42,6 +44,16 @@ final class FaultsInForce {
         this.sockets = sockets;
         victims = context.draws("silent connections");
         scripted = new ScriptedFaults(context, network, sockets);
+        network.rules().impacts(this::addImpact);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Equal rules are different faults.
+    private void addImpact(Rule rule, Journey packet, @Nullable Verdict verdict) {
+        for (InForce fault : faults) {
+            if (fault.rule == rule) {
+                fault.addImpact(name(packet.from()), name(packet.to()), verdict);
+            }
+        }
     }
 
     /**
@@ -52,17 +64,21 @@ final class FaultsInForce {
         network.rules().add(rule);
         InForce fault = new InForce(rule, description, cut, watch);
         fault.note(true);
+        context.impacts().track(description);
         faults.add(fault);
         return fault;
     }
 
-    /** Resets the ends of connections that {@code picked} packets are for; {@code name} says which packets. */
-    int reset(String kind, Predicate<Journey> picked, String name, boolean halfOpen) {
+    /** Resets the ends of connections that {@code picked} packets are for; {@code name} says which packets, and {@code node} whose they are. */
+    int reset(String kind, Predicate<Journey> picked, String name, String node, boolean halfOpen) {
         context.fold(Kind.FAULT, kind.hashCode());
-        context.event(Kind.FAULT, () -> "reset of the connections that carry " + name);
+        String description = "reset of the connections that carry " + name;
+        context.event(Kind.FAULT, () -> description);
+        context.impacts().track(description);
         int ends = sockets.reset(picked, halfOpen);
         for (int i = 0; i < ends; i++) {
             context.effective(kind);
+            context.impacts().resets(description, node);
         }
         return ends;
     }
@@ -92,13 +108,17 @@ final class FaultsInForce {
     private void drop(Endpoint end) {
         end.silence();
         context.effective(SILENT);
-        context.event(Kind.FAULT, () -> name(end) + " goes silent for good");
+        String description = name(end) + " goes silent for good";
+        context.event(Kind.FAULT, () -> description);
+        context.impacts().silences(description, host(end.local()), host(end.remote()));
     }
 
     /** Resets both ends of one connection. */
     void reset(Endpoint end) {
         context.effective("reset");
-        context.event(Kind.FAULT, () -> name(end) + " is reset");
+        String description = name(end) + " is reset";
+        context.event(Kind.FAULT, () -> description);
+        context.impacts().resets(description, FaultImpacts.EVERYWHERE);
         end.resetBothEnds();
         sockets.arm();
     }
@@ -108,8 +128,12 @@ final class FaultsInForce {
     }
 
     private String name(InetSocketAddress socket) {
+        return host(socket) + ":" + socket.getPort();
+    }
+
+    private String host(InetSocketAddress socket) {
         Host host = context.hostAt(socket.getAddress());
-        return (host == null ? socket.getAddress().getHostAddress() : host.name()) + ":" + socket.getPort();
+        return host == null ? socket.getAddress().getHostAddress() : host.name();
     }
 
     /** Returns whether a partition or a steady delay is in force. */
@@ -183,6 +207,16 @@ final class FaultsInForce {
         void note(boolean begins) {
             context.fold(Kind.FAULT, rule.name().hashCode());
             context.emit(Kind.FAULT, () -> new FaultChange(description, begins, cut));
+        }
+
+        void addImpact(String from, String to, @Nullable Verdict verdict) {
+            if (verdict == null) {
+                context.impacts().holds(description, from, to);
+            } else if (verdict.copies() == 1 && !verdict.corrupted()) {
+                context.impacts().delays(description, from, to, verdict.nanos());
+            } else {
+                context.impacts().disrupts(description, from, to);
+            }
         }
 
         @Override

@@ -7,6 +7,7 @@ import dev.detsim.Node;
 import dev.detsim.Packet;
 import dev.detsim.Traffic;
 import dev.detsim.Verdict;
+import dev.detsim.core.driver.FaultImpacts;
 import dev.detsim.core.trace.Payload.FaultChange.Cut;
 import dev.detsim.net.model.rule.Bandwidth;
 import dev.detsim.net.model.rule.Hold;
@@ -156,7 +157,7 @@ class PickedTraffic implements Traffic {
     @Override
     public int reset() {
         return faults.scripted.once("reset", selection,
-                () -> faults.reset("reset", selection.picked(), selection.name(), true));
+                () -> faults.reset("reset", selection.picked(), selection.name(), FaultImpacts.EVERYWHERE, true));
     }
 
     @Override

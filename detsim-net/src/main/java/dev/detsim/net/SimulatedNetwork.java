@@ -160,10 +160,11 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     public void reset(Node node, boolean oneWay) {
         int number = faults.number(node);
         if (oneWay) {
-            faults.reset("reset-one-way", packet -> packet.from() == number, "packets from " + node.name(), false);
+            faults.reset("reset-one-way", packet -> packet.from() == number, "packets from " + node.name(), node.name(),
+                    false);
         } else {
             faults.reset("reset", packet -> packet.from() == number || packet.to() == number,
-                    "packets from or to " + node.name(), false);
+                    "packets from or to " + node.name(), node.name(), false);
         }
     }
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The view of a world for detsim's own modules, such as the workloads and the database servers. It is no part of the API. */
 public interface WorldAccess extends Integration {
@@ -156,6 +157,12 @@ public interface WorldAccess extends Integration {
      * @return gives a description of each socket that is still open on such a connection
      */
     Supplier<List<String>> timeOutBrokenConnections();
+
+    /** Notes that the calling thread begins an operation of a client, so that its wait can be held against the faults. */
+    void operationStarts(String client, String kind);
+
+    /** Notes that this operation has ended. The exception is null if it has succeeded. */
+    void operationEnds(@Nullable Throwable exception);
 
     /**
      * Records, as a symptom, that an operation of a workload has thrown.

@@ -52,6 +52,14 @@ public interface Calls {
         boolean hasWaitingConnection();
     }
 
+    /** Notes that the running thread opens a TCP connection, or writes to it. */
+    default void sends(Object connection, Host peer) {
+    }
+
+    /** Notes that a read or a write tells the program that a TCP connection has ended. */
+    default void reportsEnd(Object connection) {
+    }
+
     /** Returns whether any system call may get an error now. Only then does {@link #errorOf} have to be asked. */
     default boolean hasCallErrors() {
         return false;

@@ -84,6 +84,11 @@ public interface DriverContext {
         return Calls.NONE;
     }
 
+    /** Returns the record of what faults have done. */
+    default FaultImpacts impacts() {
+        return FaultImpacts.NONE;
+    }
+
     /** Returns the ports that containers have published. */
     PublishedPorts publishedPorts();
 

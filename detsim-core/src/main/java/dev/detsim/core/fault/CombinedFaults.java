@@ -63,6 +63,11 @@ final class CombinedFaults {
         return enabled.kinds().contains(FaultKind.SLOW_LINK) && Quorum.of(enabled, targets).nodes() < targets;
     }
 
+    /** Returns whether this seed has them. */
+    boolean areChosen() {
+        return isChosen;
+    }
+
     /** Returns whether they replace the next timed fault. Targets that have exchanged no packets keep their faults. */
     boolean areDue() {
         return isChosen && actions.hasTraffic();

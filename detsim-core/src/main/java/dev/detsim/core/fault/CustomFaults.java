@@ -90,7 +90,7 @@ public final class CustomFaults {
 
     /** Schedules the faults that the plan lists, or else those that the random streams below {@code stream} choose. */
     public void start(RunPlan plan, Faults enabled, List<CustomFault> faults, String stream) {
-        Faults pace = Nemesis.scaled(enabled, plan.settings().faultRate());
+        Faults pace = DrawnFaults.scaled(enabled, plan.settings().faultRate());
         for (CustomFault fault : faults) {
             Draws draws = new Draws(plan.key(), stream + ", custom " + fault.name());
             if (plan.faults().isPresent()) {

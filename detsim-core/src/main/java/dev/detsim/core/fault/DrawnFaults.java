@@ -7,6 +7,7 @@ import dev.detsim.core.plan.FaultEvent;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.schedule.OutageTimes;
 import dev.detsim.core.world.injection.Outages;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.Iterator;
@@ -74,6 +75,16 @@ public final class DrawnFaults implements Iterator<FaultEvent> {
         downtime = new Downtime(wishes.meanFault().toNanos());
         quorum = Quorum.of(wishes, targets);
         kinds = subset(quorum.possible(wishes.kinds()));
+    }
+
+    /** Makes faults more frequent by shortening both them and their gaps, and less frequent by lengthening only the gaps. */
+    static Faults scaled(Faults wishes, double rate) {
+        if (rate == 1) {
+            return wishes;
+        }
+        long fault = (long) (wishes.meanFault().toNanos() / Math.max(1, rate));
+        long period = (long) (wishes.meanQuiet().plus(wishes.meanFault()).toNanos() / rate);
+        return wishes.pace(Duration.ofNanos(Math.max(0, period - fault)), Duration.ofNanos(fault));
     }
 
     /** The wishes that can never come true, with the reasons, in words. */

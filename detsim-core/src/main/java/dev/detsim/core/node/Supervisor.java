@@ -378,9 +378,11 @@ final class Supervisor {
     void note(NodeEvent event, String text) {
         switch (event) {
             case STARTED -> log.symptoms.nodes.started(host.name());
-            case KILLED, LOST_POWER, ASKED_TO_END -> log.symptoms.nodes.ending(host.name());
+            case KILLED -> log.symptoms.nodes.killed(host.name());
+            case LOST_POWER -> log.symptoms.nodes.ending(host.name(), "power failure");
+            case ASKED_TO_END -> log.symptoms.nodes.ending(host.name(), "stop");
             case PAUSED, RESUMED -> log.symptoms.nodes.paused(host.name(), event == NodeEvent.PAUSED);
-            case CLOCK_SET, CLOCK_JUMPED -> log.symptoms.faults.addMomentary();
+            case CLOCK_SET, CLOCK_JUMPED -> log.symptoms.faults.addMomentary("clock of " + host.name(), host.name());
             case STOPPED, ENDED, EXITED, HALTED -> {
                 // An exit is recorded with its status.
             }

@@ -4,6 +4,7 @@ import dev.detsim.Node;
 import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.DiskStateLog;
 import dev.detsim.core.driver.DriverContext;
+import dev.detsim.core.driver.FaultImpacts;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.PublishedPorts;
@@ -105,6 +106,11 @@ final class WorldContext implements DriverContext {
     @Override
     public Calls calls() {
         return effects.seenByDrivers;
+    }
+
+    @Override
+    public FaultImpacts impacts() {
+        return log.symptoms.faults;
     }
 
     @Override
@@ -300,16 +306,12 @@ final class WorldContext implements DriverContext {
 
     @Override
     public WaitQueue newWaitQueue(Supplier<Reason> reason) {
-        return newQueue(reason, false);
+        return new ThreadQueue(threads, stepper.clock, reason, false);
     }
 
     @Override
     public WaitQueue newCallQueue(Reason reason) {
-        return newQueue(() -> reason, true);
-    }
-
-    private WaitQueue newQueue(Supplier<Reason> reason, boolean pins) {
-        return new ThreadQueue(threads, stepper.clock, reason, pins);
+        return new ThreadQueue(threads, stepper.clock, () -> reason, true);
     }
 
     @Override

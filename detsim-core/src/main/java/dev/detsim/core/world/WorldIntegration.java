@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The implementation of {@link WorldAccess}. */
 final class WorldIntegration implements WorldAccess {
@@ -200,6 +201,17 @@ final class WorldIntegration implements WorldAccess {
         if (events.isTraced()) {
             new Stalls(threads, events).timedOut(operation, thread);
         }
+    }
+
+    @Override
+    public void operationStarts(String client, String kind) {
+        effects.timeouts.start();
+        log.symptoms.operations.starts(client, kind);
+    }
+
+    @Override
+    public void operationEnds(@Nullable Throwable exception) {
+        log.symptoms.operations.ends(exception);
     }
 
     @Override

@@ -174,6 +174,7 @@ public final class DiskFaults {
                 + Math.round(rate * 1000) / 10.0 + "% of calls"
                 + (files == null ? ")" : " on files that match the test's filter)");
         world.emit(Kind.FAULT, host.number(), () -> new FaultChange(what.get(), true, Optional.empty()));
+        world.impacts().disrupts(what.get(), host.name(), host.name());
         return () -> {
             if (here.remove(rule)) {
                 world.emit(Kind.FAULT, host.number(), () -> new FaultChange(what.get(), false, Optional.empty()));
@@ -189,7 +190,10 @@ public final class DiskFaults {
         List<Rule> rules =
                 Stream.of(DiskError.READ, DiskError.WRITE, DiskError.FORCE).map(error -> here.add(error, 1, _ -> {
                     boolean fails = !isUsed[0] && isCaller.getAsBoolean();
-                    isUsed[0] |= fails;
+                    if (fails) {
+                        isUsed[0] = true;
+                        world.impacts().addMomentary("disk error on " + host.name(), host.name());
+                    }
                     return fails;
                 })).toList();
         return () -> rules.forEach(here::remove);

@@ -46,6 +46,7 @@ final class CallTracker {
         isWithinTest = process.host().number() == 0 && process.host().equals(peer);
         if (!isServer && peer != null) {
             calls.connects(process.host(), peer);
+            calls.sends(end, peer);
             opener = isWithinTest ? calls.caller() : Optional.empty();
         }
     }
@@ -82,6 +83,7 @@ final class CallTracker {
                     isServer ? CallPart.STUB_REPLY : isHttp ? CallPart.STUB_HTTP_REQUEST : CallPart.STUB_REQUEST;
             sockets.sending(process.host(), receiver, end, isServer, part, part.location(caller, isStart));
         }
+        noteWrite();
         if (isStart && !isHttp && !isServer && !hasOtherProtocol && peer != null && (!isWithinTest || caller != null)) {
             hasOtherProtocol = true;
             calls.usesOtherProtocol(process.host(), peer);
@@ -89,6 +91,20 @@ final class CallTracker {
         return isHttpRequest && peer != null && end.isEstablished()
                 ? calls.takeError(process.host(), peer, end.canBeRejected())
                 : Optional.empty();
+    }
+
+    private void noteWrite() {
+        if (peer != null) {
+            calls.sends(end, peer);
+        }
+        if (!end.isEstablished()) {
+            reportsEnd();
+        }
+    }
+
+    /** Notes that the current call returns the end of the connection, or its error. */
+    void reportsEnd() {
+        calls.reportsEnd(end);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.detsim.Fault;
 import dev.detsim.Names;
 import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.DriverContext;
+import dev.detsim.core.driver.FaultImpacts;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.CallError;
@@ -157,6 +158,9 @@ public final class HostNames implements Names {
             throw new IllegalArgumentException(
                     "host name [" + name + "] has no address: expected at least one IP address or node name");
         }
+        if (records.containsKey(name.toLowerCase(Locale.ROOT)) || context.hostNamed(name) != null) {
+            context.impacts().addMomentary("change of the address of " + name, FaultImpacts.EVERYWHERE);
+        }
         records.put(name.toLowerCase(Locale.ROOT), Stream.of(addresses).flatMap(each -> resolved(name, each))
                 .sorted(Comparator.comparing(Inet6Address.class::isInstance)).toList());
     }
@@ -180,6 +184,7 @@ public final class HostNames implements Names {
     public Fault failure(Duration after) {
         Duration patience = Duration.ofNanos(after.toNanos());
         failures.add(patience);
+        context.impacts().addMomentary("failure of name lookups", FaultImpacts.EVERYWHERE);
         ScriptedCall.current(context, "failure").ifPresent(unmet == null ? ScriptedCall::met : unmet::add);
         return () -> failures.removeIf(each -> each == patience);
     }
@@ -189,6 +194,7 @@ public final class HostNames implements Names {
         Delay delay =
                 new Delay(new Latency.Uniform(least.toNanos(), most.toNanos()), ScriptedCall.current(context, "slow"));
         delays.add(delay);
+        context.impacts().addMomentary("delay of name lookups", FaultImpacts.EVERYWHERE);
         return () -> delays.removeIf(each -> each == delay);
     }
 }

@@ -223,13 +223,20 @@ final class TcpSocket implements InetSocket, StreamSocket {
         if (!sockets.context.calls().failsAnyCall() || announced == 0 && !hasReadEnd && !inputClosed) {
             injectIfDue(SystemCall.RECEIVE, "from");
         }
-        int n = read(to, offset, length);
+        int n;
+        try {
+            n = read(to, offset, length);
+        } catch (ErrnoException broken) {
+            calls().reportsEnd();
+            throw broken;
+        }
         announced -= Math.clamp(n, 0, announced);
         hasReadEnd |= n < 0;
         if (n > 0) {
             calls().read(to, offset, n);
         } else if (n < 0) {
             sockets.context.calls().meetsEnd(this);
+            calls().reportsEnd();
         }
         sockets.arm();
         return n == 0 && inputClosed ? -1 : n;

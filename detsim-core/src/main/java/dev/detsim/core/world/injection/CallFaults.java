@@ -6,6 +6,7 @@ import dev.detsim.Fault;
 import dev.detsim.FaultKind;
 import dev.detsim.core.driver.Calls;
 import dev.detsim.core.driver.Calls.Caller;
+import dev.detsim.core.driver.FaultImpacts;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.plan.FaultEvent;
@@ -101,7 +102,20 @@ public final class CallFaults implements Calls {
 
     @Override
     public void hitsLimit() {
-        log.symptoms.faults.addMomentary();
+        log.symptoms.faults.addMomentary("limit of a resource", FaultImpacts.EVERYWHERE);
+    }
+
+    @Override
+    public void sends(Object connection, Host peer) {
+        SimThread thread = threads.running();
+        if (thread != null) {
+            log.symptoms.operations.waits.sends(thread, connection, peer);
+        }
+    }
+
+    @Override
+    public void reportsEnd(Object connection) {
+        log.symptoms.operations.waits.reportsEnd(connection);
     }
 
     /** Returns the error with which a database server must abort a transaction. */
@@ -120,6 +134,7 @@ public final class CallFaults implements Calls {
 
     private void use(Pending used) {
         log.count(CounterNames.EFFECTIVE + PlanText.name(FaultKind.ERROR_REPLY), 1);
+        log.symptoms.faults.addMomentary("error reply", FaultImpacts.EVERYWHERE);
         if (used.isSingle) {
             log.count(Omission.UNUSED_ERROR.counter(used.node), -1);
             pending.remove(used);

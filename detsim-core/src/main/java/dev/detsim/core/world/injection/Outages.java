@@ -137,6 +137,11 @@ public final class Outages {
                         .mapToLong(thread -> thread.deadline() - now)));
     }
 
+    /** Returns whether a workload is running that allows a long outage, in a seed that has none. */
+    public boolean isWorkloadWithoutAny() {
+        return workload != null && !times.hasAny();
+    }
+
     /** Notes that the seed has chosen this long outage. */
     public void chosen(FaultEvent outage) {
         spent += outage.duration();

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Learns the program's timeouts from its timed waits, from the first call of {@code Sim.faults} on.
+ * Learns the program's timeouts from its timed waits, from the first call of {@code Sim.faults} or a workload's first operation on.
  *
  * <p>A wait counts only if it ends early, which a sleep or the period of a timer does not. Many waits have a random length, or last for the rest
  * of an earlier timeout. A timeout is therefore a multiple of 10 ms that several waits have had, and more of them than have had all other lengths

@@ -1,7 +1,9 @@
 package dev.detsim.core.world.symptoms;
 
 import dev.detsim.core.time.Clock;
+import dev.detsim.core.world.symptoms.Impact.Effect;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,12 +28,21 @@ public final class NodeChanges {
         });
     }
 
-    /** Notes that a node is about to be killed or stopped, or to lose its power. */
-    public void ending(String node) {
+    /** Notes that a node is about to be killed, which closes its connections. */
+    public void killed(String node) {
+        ending(node, "kill", Effect.END);
+    }
+
+    /** Notes that a node is about to be stopped, or to lose its power. {@code kind} is a noun for that. */
+    public void ending(String node, String kind) {
+        ending(node, kind, Effect.ANY);
+    }
+
+    private void ending(String node, String kind, Effect effect) {
         log.observe(null, () -> {
             log.settleLocks(node::equals);
             health(node).ifPresent(own -> own.ended(clock.now()));
-            log.faults.disable(node);
+            log.faults.disable(node, kind, effect);
         });
     }
 
@@ -39,7 +50,7 @@ public final class NodeChanges {
     public void paused(String node, boolean isPaused) {
         log.observe(null, () -> {
             if (isPaused) {
-                log.faults.disable(node);
+                log.faults.disable(node, "pause", Effect.DELAY);
             } else {
                 log.faults.enable(node);
             }
@@ -56,8 +67,17 @@ public final class NodeChanges {
         log.observe(null, () -> health(node).ifPresent(own -> {
             var symptom = own.describeExit(status, output, log.origin(node, ""));
             own.exited(symptom, status, restarts, log.faults);
+            if (status != 0) {
+                log.excuses.ofExit(node, replicasOf(node)).ifPresent(why -> own.addUnexplained(symptom, why));
+            }
             log.add(symptom, null);
         }));
+    }
+
+    /** Returns the nodes whose names differ from this one only in their digits, as those of {@code Sim.nodes} do. */
+    private List<String> replicasOf(String node) {
+        String stem = node.replaceAll("\\d", "");
+        return nodes.keySet().stream().filter(other -> other.replaceAll("\\d", "").equals(stem)).toList();
     }
 
     /** Notes that the test has asked how a node's process has ended. */

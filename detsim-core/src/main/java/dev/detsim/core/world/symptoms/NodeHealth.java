@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +21,12 @@ final class NodeHealth {
     private static final int REMEMBERED = 32;
     /** Trouble that is older than this does not explain an exit. */
     private static final long RECENT_NANOS = TimeUnit.SECONDS.toNanos(30);
-    /** A fault that has ended this long ago does not explain an exit. */
-    private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(60);
     /** A process has recovered once it has lived twice as long as the one before it, and this much longer. */
     private static final long MARGIN_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Deque<Symptom> recent = new ArrayDeque<>();
     /** The exits that no fault explains, and that the test has not looked at, by form. */
-    private final Map<String, Symptom> unexplained = new LinkedHashMap<>();
+    private final Map<String, LikelyBug> unexplained = new LinkedHashMap<>();
     private Optional<Symptom> threadEnd = Optional.empty();
     private Optional<Symptom> blamed = Optional.empty();
     /** The latest exit with a failure, as long as the node has not recovered from it. */
@@ -98,8 +97,12 @@ final class NodeHealth {
                 : new Exit(before != null && isRepeat ? before.symptom.times(before.symptom.count() + 1) : symptom,
                         now - startedAt,
                         faults.isQuietSince(startedAt), restarts);
-        if (status != 0 && faults.isQuietSince(now - QUIET_NANOS) && unexplained.size() < REMEMBERED) {
-            unexplained.putIfAbsent(symptom.form(), symptom);
+    }
+
+    /** Notes that no fault explains the latest exit. */
+    void addUnexplained(Symptom symptom, Excuses.Unexplained why) {
+        if (unexplained.size() < REMEMBERED) {
+            unexplained.putIfAbsent(symptom.form(), bug(symptom, why::describe));
         }
     }
 
@@ -138,13 +141,14 @@ final class NodeHealth {
     Stream<LikelyBug> likelyBugs(long now) {
         var stuck = currentExit(now).filter(last -> last.isUnharmed && (last.symptom.count() > 1 || !last.restarts))
                 .map(Exit::symptom);
-        return Stream.concat(unexplained.values().stream().map(symptom -> bug(symptom, "without a fault")),
-                stuck.stream().map(symptom -> bug(symptom, "after the faults")));
+        return Stream.concat(unexplained.values().stream(),
+                stuck.stream().map(symptom -> bug(symptom, "after the faults, "::concat)));
     }
 
-    private static LikelyBug bug(Symptom exit, String when) {
+    private static LikelyBug bug(Symptom exit, UnaryOperator<String> description) {
         String node = exit.first().node();
-        return new LikelyBug(exit.form(), when + ", node [" + node + "] " + exit.message(), exit.thrown(), exit.first(),
+        return new LikelyBug(exit.form(), description.apply("node [" + node + "] " + exit.message()), exit.thrown(),
+                exit.first(),
                 Stream.concat(exit.thrown().map(ExceptionSummary::method).filter(method -> !method.isEmpty()).stream(),
                         Stream.of("exit." + node)).toList());
     }

@@ -1,24 +1,45 @@
 package dev.detsim.core.world.symptoms;
 
+import dev.detsim.core.symptom.ExceptionSummary;
 import dev.detsim.core.symptom.Forms;
 import dev.detsim.core.symptom.LikelyBug;
 import dev.detsim.core.symptom.Symptom;
+import dev.detsim.core.time.Clock;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.vm.WaitFinder;
+import dev.detsim.core.world.symptoms.Excuses.Unexplained;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Records the operations of a workload that throw or hang. */
+/** Records the operations of a workload that throw or hang, and lists those that no fault explains. */
 public final class OperationSymptoms {
+    /** Takes what the operations do with their connections. */
+    public final OperationWaits waits;
+
     private final SymptomLog log;
     private final Threads threads;
+    private final Clock clock;
 
-    OperationSymptoms(SymptomLog log, Threads threads) {
+    OperationSymptoms(SymptomLog log, Threads threads, Clock clock) {
         this.log = log;
         this.threads = threads;
+        this.clock = clock;
+        waits = new OperationWaits(clock, log.excuses);
+    }
+
+    /** Implements {@code WorldAccess.operationStarts} for the calling thread. */
+    public void starts(String client, String kind) {
+        waits.starts(Objects.requireNonNull(threads.running()), client, kind);
+    }
+
+    /** Implements {@code WorldAccess.operationEnds} for the calling thread. */
+    public void ends(@Nullable Throwable exception) {
+        SimThread thread = Objects.requireNonNull(threads.running());
+        log.observe(thread, () -> judgeWait(thread, exception == null, exception));
     }
 
     /** Implements {@code WorldAccess.operationThrew} for the calling thread. */
@@ -30,11 +51,12 @@ public final class OperationSymptoms {
                     "the operation " + kind + " throws",
                     Optional.of(thrown), log.origin(thread), 1);
             log.add(symptom, thread);
-            if (!isExpected && !log.faults.hasAny() && !Exceptions.isRollback(exception)) {
-                log.bugs.add(bug(symptom, kind), exception);
-            } else {
-                log.bugs.addIfProgrammingError(symptom, "has failed an operation with", true, exception);
-            }
+            // A programming error has one description whatever the faults are, so that one baseline entry covers it.
+            judgeFailure(thread, isExpected || Exceptions.isRollback(exception))
+                    .filter(why -> why.reason().isEmpty() || !ExceptionSummary.isProgrammingError(thrown.type()))
+                    .ifPresentOrElse(why -> log.bugs.add(bug(symptom, kind, why), exception),
+                            () -> log.bugs.addIfProgrammingError(symptom, "has failed an operation with", true,
+                                    exception));
         });
     }
 
@@ -49,14 +71,32 @@ public final class OperationSymptoms {
                                     + (wait.words().isEmpty() ? "" : "\nit waits " + wait.words()),
                             Optional.empty(), log.origin(wait.thread()), 1);
                     log.add(symptom, wait.thread());
-                    if (!isExpected && !log.faults.hasAny()) {
-                        log.bugs.add(bug(symptom, kind), null);
-                    }
+                    judgeFailure(wait.thread(), isExpected)
+                            .ifPresent(why -> log.bugs.add(bug(symptom, kind, why), null));
+                    judgeWait(wait.thread(), false, null);
                 }));
     }
 
-    private static LikelyBug bug(Symptom symptom, String kind) {
-        return new LikelyBug(symptom.form(), "without a fault, " + symptom.message(), symptom.thrown(), symptom.first(),
+    private Optional<Unexplained> judgeFailure(SimThread thread, boolean isExpected) {
+        var call = waits.of(thread);
+        return isExpected ? Optional.empty() : log.excuses.ofFailure(call == null ? 0 : clock.now() - call.start);
+    }
+
+    private void judgeWait(SimThread thread, boolean isSuccess, @Nullable Throwable exception) {
+        var call = waits.of(thread);
+        if (call != null) {
+            waits.end(call, isSuccess).ifPresent(why -> {
+                var thrown = Optional.ofNullable(exception).map(Exceptions::of);
+                log.bugs.add(new LikelyBug(
+                        "wait " + Forms.of(call.kind) + thrown.map(own -> " " + own.type()).orElse(""),
+                        why.describe("the operation " + call.kind + " keeps waiting after its connection has ended"),
+                        thrown, log.origin(thread), List.of("wait." + call.kind)), exception);
+            });
+        }
+    }
+
+    private static LikelyBug bug(Symptom symptom, String kind, Unexplained why) {
+        return new LikelyBug(symptom.form(), why.describe(symptom.message()), symptom.thrown(), symptom.first(),
                 Stream.concat(Stream.of("operation." + kind),
                         symptom.thrown().stream().flatMap(own -> Stream.of(own.method(), own.type()))).toList());
     }

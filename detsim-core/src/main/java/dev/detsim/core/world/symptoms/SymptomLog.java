@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class SymptomLog {
     /** The faults so far. */
     public final FaultHistory faults;
+    /** Tells which failures those faults explain. */
+    public final Excuses excuses;
     /** Takes what threads log and print. */
     public final NodeLogs logs = new NodeLogs(this);
     /** Takes the exceptions that futures hold. */
@@ -78,8 +80,9 @@ public final class SymptomLog {
         this.faults = faults;
         this.listener = listener;
         bugs = new LikelyBugs(settings);
+        excuses = new Excuses(clock, faults);
         nodes = new NodeChanges(this, clock);
-        operations = new OperationSymptoms(this, threads);
+        operations = new OperationSymptoms(this, threads, clock);
         locks = new BlockedLocks(threads, faults, symptom -> add(symptom, null));
     }
 

@@ -18,7 +18,15 @@ public final class LinkRules {
     private final List<Rule> rules = new ArrayList<>();
     private Latency latency = Latency.LAN;
     private @Nullable Consumer<Journey> observer;
+    private Impacts impacts = (_, _, _) -> {};
     private long held;
+
+    /** Takes each effect of a rule on a packet. */
+    @FunctionalInterface
+    public interface Impacts {
+        /** Takes the verdict, which is null if the rule holds the packet. */
+        void add(Rule rule, Journey packet, @Nullable Verdict verdict);
+    }
 
     /** No faults; {@code effective} is told of each effect that one has. */
     public LinkRules(Consumer<String> effective) {
@@ -50,6 +58,11 @@ public final class LinkRules {
         observer = value;
     }
 
+    /** Sets what sees the effects of the rules. */
+    public void impacts(Impacts value) {
+        impacts = value;
+    }
+
     /** Shows a packet that sets out to the observer. */
     public void observe(Journey packet) {
         if (observer != null) {
@@ -69,6 +82,7 @@ public final class LinkRules {
             Verdict verdict = rules.get(i).judge(packet, draws);
             if (!verdict.equals(Verdict.PASS)) {
                 effective.accept(rules.get(i).name());
+                impacts.add(rules.get(i), packet, verdict);
                 sum = sum.and(verdict);
             }
         }
@@ -80,6 +94,7 @@ public final class LinkRules {
         for (int i = 0; i < rules.size(); i++) {
             if (rules.get(i).blocks(packet)) {
                 effective.accept(rules.get(i).name());
+                impacts.add(rules.get(i), packet, Verdict.LOSE);
                 return true;
             }
         }
@@ -107,6 +122,7 @@ public final class LinkRules {
             Hold hold = rules.get(i).holder(packet, due);
             if (hold != null) {
                 effective.accept(hold.name());
+                impacts.add(rules.get(i), packet, null);
                 return hold;
             }
         }
