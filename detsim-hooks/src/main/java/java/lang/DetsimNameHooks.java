@@ -16,9 +16,8 @@ public final class DetsimNameHooks {
     /** So many lambdas of a class may be alike, until one has another's number. */
     private static final int LIKE = 1 << 8;
     private static final int SLOTS = 1 << 14;
-    /** Hidden classes counted by prefix of their name: an open-addressed table, for a hook may not use a map. */
-    private static final String[] PREFIXES = new String[SLOTS];
-    private static final int[] COUNTS = new int[SLOTS];
+    private static final Counters OF_JVM = new Counters();
+    private static Counters ofProject = OF_JVM;
 
     private DetsimNameHooks() {
     }
@@ -91,7 +90,7 @@ public final class DetsimNameHooks {
     public static String className(String name, Object type) {
         Class<?> c = (Class<?>) type;
         int slash = name == null || c.isArray() || !c.isHidden() ? -1 : name.lastIndexOf("/0x");
-        return slash < 0 ? name : name(c, name.substring(0, slash), number(name.substring(0, slash)));
+        return slash < 0 ? name : name(c, name.substring(0, slash), number(c, name.substring(0, slash)));
     }
 
     /**
@@ -101,7 +100,7 @@ public final class DetsimNameHooks {
     static void nameLambda(Class<?> type, String name, byte[] classFile) {
         String prefix = name.replace('/', '.');
         int content = Arrays.hashCode(classFile);
-        name(type, prefix, (content & 0xffff_ffffL) * LIKE + next(prefix + content));
+        name(type, prefix, (content & 0xffff_ffffL) * LIKE + next(type, prefix + content));
     }
 
     private static String name(Class<?> type, String prefix, long number) {
@@ -114,25 +113,39 @@ public final class DetsimNameHooks {
      * The next number for a hidden class. Classes that the JDK makes are made once in a JVM; those of the code under
      * test, in each process.
      */
-    private static int number(String prefix) {
+    private static int number(Class<?> type, String prefix) {
         DetsimWorld w = DetsimWorld.current();
-        return w == null || DetsimHiddenClassHooks.isOfJdk(prefix.replace('.', '/')) ? next(prefix)
+        return w == null || DetsimHiddenClassHooks.isOfJdk(prefix.replace('.', '/')) ? next(type, prefix)
                 : w.identifiers.count("hidden class " + prefix);
     }
 
-    static int next(String prefix) {
+    /** The classes of a daemon's project are defined again in each build, and must get the same numbers. */
+    private static int next(Class<?> type, String prefix) {
         DetsimMode.enterReal();
         try {
-            synchronized (COUNTS) {
-                int i = prefix.hashCode() & SLOTS - 1;
-                for (int n = 0; n < SLOTS && PREFIXES[i] != null && !PREFIXES[i].equals(prefix); n++) {
-                    i = i + 1 & SLOTS - 1;
-                }
-                PREFIXES[i] = prefix;
-                return COUNTS[i]++;
-            }
+            return (DetsimProject.has(type) ? ofProject : OF_JVM).next(prefix);
         } finally {
             DetsimMode.exitReal();
+        }
+    }
+
+    /** Restarts the numbers of the project's classes. */
+    static void beginBuild() {
+        ofProject = new Counters();
+    }
+
+    /** Hidden classes counted by prefix of their name: an open-addressed table, for a hook may not use a map. */
+    private static final class Counters {
+        private final String[] prefixes = new String[SLOTS];
+        private final int[] counts = new int[SLOTS];
+
+        synchronized int next(String prefix) {
+            int i = prefix.hashCode() & SLOTS - 1;
+            for (int n = 0; n < SLOTS && prefixes[i] != null && !prefixes[i].equals(prefix); n++) {
+                i = i + 1 & SLOTS - 1;
+            }
+            prefixes[i] = prefix;
+            return counts[i]++;
         }
     }
 }

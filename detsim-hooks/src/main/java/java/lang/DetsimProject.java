@@ -132,6 +132,7 @@ public final class DetsimProject {
         // Stack traces and the JVM's messages show the name of a loader, and its address unless it is a built-in one.
         ClassLoader created = (ClassLoader) constructor.invoke(SYSTEM.getName(), SYSTEM, (URLClassPath) null);
         isOwned = names;
+        DetsimNameHooks.beginBuild();
         holders = new DetsimHolders(1 << 6);
         loader = created;
     }
