@@ -72,13 +72,13 @@ public final class DetsimLookupHooks {
         tell(reads, path);
     }
 
-    /** Head of {@code opendir}. */
-    public static void opendir(Object path) {
-        tell(listings, path);
+    /** Head of {@code UnixFileSystemProvider.newDirectoryStream}. */
+    public static void directoryStream(Object provider, Object directory, Object filter) {
+        tell(listings, directory);
     }
 
     private static void tell(@Nullable Consumer<String> listener, Object path) {
-        if (listener == null) {
+        if (listener == null || path == null) {
             return;
         }
         DetsimWorld world = DetsimWorld.current();
