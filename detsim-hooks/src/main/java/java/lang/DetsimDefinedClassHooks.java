@@ -115,6 +115,7 @@ public final class DetsimDefinedClassHooks {
         if (isOnlyOfOthers(type)) {
             throw new ClassNotFoundException(type.getName());
         }
+        DetsimInputs.found(type);
         return type;
     }
 

@@ -32,7 +32,8 @@ public final class DetsimProject {
     static @Nullable DetsimHolders holders;
     /** Gets the name of each property that a world reads in an initializer or in one step; null in a JVM that serves only one build. */
     static @Nullable Consumer<String> properties;
-    private static Predicate<String> isOwned = name -> false;
+    /** Tests whether that loader defines the class with a binary name. */
+    static Predicate<String> isOwned = name -> false;
     private static volatile @Nullable String obstacle;
     /** Tells for each library class with a note whether the running build has yet to call it. */
     private static boolean[] isUnused = new boolean[0];
@@ -56,6 +57,15 @@ public final class DetsimProject {
 
         /** Notes a build's first call of a library class with a note. */
         void uses(int index);
+
+        /** Returns the binary name of the class that has this number in {@link DetsimInputs}. */
+        String nameOf(int index);
+
+        /** Returns a checksum of a loaded class of the project after its rewriting; empty for any other binary name. */
+        String versionOf(String name);
+
+        /** Returns whether a method of the project is too large to report its use. */
+        boolean hasMissedCode();
 
         /** Forgets the classes of the build, and resets those that all worlds share. */
         void end();

@@ -54,7 +54,11 @@ public final class DetsimProjectHooks {
     /** {@code ClassLoader.findLoadedClass}; null lets the loader look for itself. */
     public static @Nullable Class<?> findLoaded(ClassLoader loader, String name) {
         ClassLoader own = DetsimProject.loader;
-        return own != null && loader == DetsimProject.SYSTEM ? own.findLoadedClass(name) : null;
+        if (own == null || loader != DetsimProject.SYSTEM) {
+            return null;
+        }
+        DetsimInputs.looksUp(name);
+        return own.findLoadedClass(name);
     }
 
     /** {@code Unsafe.defineClass}; null lets the JDK go on. */

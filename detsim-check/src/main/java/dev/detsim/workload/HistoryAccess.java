@@ -50,7 +50,7 @@ final class HistoryAccess {
 
     static <T> T outside(WorldAccess world, Callable<T> call) {
         try {
-            return world.call(call);
+            return world.compute(call);
         } catch (Exception e) {
             throw new AssertionError("bug in detsim: cannot update the history of a workload", e);
         }

@@ -1,5 +1,6 @@
 package dev.detsim.agent.start;
 
+import dev.detsim.agent.statics.Probes;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -7,15 +8,17 @@ import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassTooLargeException;
 import org.objectweb.asm.ClassVisitor;
 import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.ConstantDynamic;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodTooLargeException;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
 import org.objectweb.asm.Type;
 
-/** Adds the calls of {@link DetsimProject} that a daemon needs in a few classes of libraries. No simulation can observe them. */
+/** Adds the calls of {@link DetsimProject} that a daemon needs in a few classes of libraries, and those of {@link DetsimInputs} in the project. No simulation can observe them. */
 final class DaemonCalls {
     private static final String PROJECT = "java/lang/DetsimProject";
+    private static final String INPUTS = "java/lang/DetsimInputs";
 
     private DaemonCalls() {
     }
@@ -27,7 +30,7 @@ final class DaemonCalls {
             return classFile;
         }
         return edit(classFile, (method, next) -> !method.equals("<clinit>()V") ? next
-                : new Initializer(next, name, version >= Opcodes.V1_6));
+                : new Initializer(next, name, version >= Opcodes.V1_6), () -> {});
     }
 
     /** Returns a class whose methods report that a build uses it. */
@@ -39,11 +42,18 @@ final class DaemonCalls {
                 visitLdcInsn(index);
                 visitMethodInsn(Opcodes.INVOKESTATIC, PROJECT, "uses", "(I)V", false);
             }
-        });
+        }, () -> {});
     }
 
-    /** The editor gets a method's name and descriptor. A method or class that cannot grow stays as it is. */
-    private static byte[] edit(byte[] classFile, BiFunction<String, MethodVisitor, MethodVisitor> editor) {
+    /** Returns a class of the project that reports its use by each world. {@code onGap} runs if a method cannot report it. */
+    static byte[] trackingInputs(int index, byte[] classFile, Runnable onGap) {
+        return edit(classFile, (method, next) -> Probes.isInit(method.substring(0, method.indexOf('('))) ? next
+                : new Tracking(next, index, !method.equals("<clinit>()V")), onGap);
+    }
+
+    /** The editor gets a method's name and descriptor. A method or class that cannot grow stays as it is, and {@code onGap} runs. */
+    private static byte[] edit(byte[] classFile, BiFunction<String, MethodVisitor, MethodVisitor> editor,
+            Runnable onGap) {
         Set<String> full = new HashSet<>();
         while (true) {
             var reader = new ClassReader(classFile);
@@ -59,10 +69,57 @@ final class DaemonCalls {
             try {
                 return writer.toByteArray();
             } catch (MethodTooLargeException e) {
+                onGap.run();
                 full.add(e.getMethodName() + e.getDescriptor());
             } catch (ClassTooLargeException e) {
+                onGap.run();
                 return classFile;
             }
+        }
+    }
+
+    /** Reports the start of a method, and exchanges the array that JaCoCo fetches there. A static initializer counts as a declaration instead. */
+    private static final class Tracking extends Longer {
+        private final int index;
+        private final boolean reportsStart;
+
+        Tracking(MethodVisitor next, int index, boolean reportsStart) {
+            super(next);
+            this.index = index;
+            this.reportsStart = reportsStart;
+        }
+
+        @Override
+        public void visitCode() {
+            super.visitCode();
+            if (reportsStart) {
+                callWithIndex("runs", "(I)V");
+            }
+        }
+
+        @Override
+        public void visitLdcInsn(Object value) {
+            super.visitLdcInsn(value);
+            if (value instanceof ConstantDynamic constant && Probes.isArray(constant)) {
+                exchangeProbes();
+            }
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            super.visitMethodInsn(opcode, owner, name, descriptor, isInterface);
+            if (Probes.isInit(name)) {
+                exchangeProbes();
+            }
+        }
+
+        private void exchangeProbes() {
+            callWithIndex("probes", "(Ljava/lang/Object;I)[Z");
+        }
+
+        private void callWithIndex(String hook, String descriptor) {
+            super.visitLdcInsn(index);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, INPUTS, hook, descriptor, false);
         }
     }
 

@@ -2,10 +2,14 @@ package dev.detsim.agent.start;
 
 import dev.detsim.agent.classfile.ApiCalls;
 import dev.detsim.agent.classfile.ClassOutline;
+import dev.detsim.agent.statics.Fingerprints;
 import dev.detsim.agent.statics.StaticsTransformer;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +24,17 @@ final class ProjectClasses implements DetsimProject.Agent {
     private volatile Set<String> packages = Set.of();
     /** The binary names of the project's classes that the running build has loaded. */
     private final Set<String> loaded = ConcurrentHashMap.newKeySet();
+    /** Those of the class path, in the order of their numbers in {@link DetsimInputs}. */
+    private final List<String> numbered = new CopyOnWriteArrayList<>();
+    private final Map<String, Tracked> tracked = new ConcurrentHashMap<>();
+    private volatile boolean hasMissedCode;
     /** Both are null in a JVM that serves only one build. */
     private volatile @Nullable SharedStatics shared;
     private volatile @Nullable LibraryNotes notes;
+
+    /** The number of a class, and the checksum of its rewritten form. */
+    private record Tracked(int index, long version) {
+    }
 
     /** Creates the record of a JVM; {@code isSharedOnRequest} tests an internal name against {@code detsim.share}. */
     ProjectClasses(StaticsTransformer statics, Predicate<String> isSharedOnRequest, Runnable stopWatching) {
@@ -108,6 +120,41 @@ final class ProjectClasses implements DetsimProject.Agent {
         return watched == null ? rewritten : watched;
     }
 
+    /** Takes the same, and adds the calls that report the use of a class of the project. */
+    @SuppressWarnings("ReferenceEquality")
+    byte @Nullable [] tracked(@Nullable ClassLoader loader, String name, byte[] classFile,
+            byte @Nullable [] rewritten) {
+        if (loader != ClassLoader.getSystemClassLoader() || !isOfProject(name)) {
+            return rewritten;
+        }
+        byte[] code = rewritten == null ? classFile : rewritten;
+        int index = number(name.replace('/', '.'), Fingerprints.of(code));
+        return DaemonCalls.trackingInputs(index, code, () -> hasMissedCode = true);
+    }
+
+    private synchronized int number(String name, long version) {
+        if (tracked.putIfAbsent(name, new Tracked(numbered.size(), version)) == null) {
+            numbered.add(name);
+        }
+        return Objects.requireNonNull(tracked.get(name)).index;
+    }
+
+    @Override
+    public String nameOf(int index) {
+        return numbered.get(index);
+    }
+
+    @Override
+    public String versionOf(String name) {
+        Tracked own = tracked.get(name);
+        return own == null ? "" : Long.toString(own.version);
+    }
+
+    @Override
+    public boolean hasMissedCode() {
+        return hasMissedCode;
+    }
+
     /** Takes the internal name of each class outside the JDK, and its calls of detsim's API. */
     void loading(String name, ApiCalls calls) {
         if (packages.isEmpty()) {
@@ -149,6 +196,9 @@ final class ProjectClasses implements DetsimProject.Agent {
         DetsimProject.awaitUses(Objects.requireNonNull(notes).endBuild());
         DetsimClasses.siteNames.removeIf(this::startsWithLoadedClass);
         loaded.clear();
+        numbered.clear();
+        tracked.clear();
+        hasMissedCode = false;
     }
 
     private boolean startsWithLoadedClass(String text) {

@@ -216,6 +216,9 @@ final class Rewriting implements ClassFileTransformer {
         byte[] changed = own == null ? byTableAlone(name, whole, relevance.concernsApplication(name, whole))
                 : own.rewrite(from, name, redefined, whole);
         byte[] made = withBodies(module, name, redefined, changed == null ? more : changed, classFile);
+        if (classes != null) {
+            made = classes.tracked(from.loader(), name, classFile, made);
+        }
         WatchedFields fields = watched;
         byte[] result = fields == null ? made : fields.told(from, classFile, made);
         result = classes == null ? result : classes.ofRewritten(from.loader(), name, classFile, result);

@@ -6,12 +6,12 @@ import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
 /** Checksums of class files, which processors have instructions for. */
-final class Fingerprints {
+public final class Fingerprints {
     private Fingerprints() {
     }
 
     /** Two checksums, in 64 bits. */
-    static long of(byte[] bytes) {
+    public static long of(byte[] bytes) {
         CRC32 one = new CRC32();
         one.update(bytes);
         CRC32C other = new CRC32C();

@@ -18,7 +18,7 @@ import org.objectweb.asm.tree.VarInsnNode;
  * The code that JaCoCo's agent, which measures coverage, has put into an initialiser before. At the beginning it stores
  * the class's array of probes in a variable; a probe stores {@code true} in that array. Probes belong to no process.
  */
-final class Probes {
+public final class Probes {
     private static final String INIT = "$jacocoInit";
     private static final String DATA = "$jacocoData";
     private final List<AbstractInsnNode> prologue;
@@ -65,13 +65,17 @@ final class Probes {
     }
 
     private static boolean loadsArray(AbstractInsnNode i) {
-        return i instanceof LdcInsnNode constant && constant.cst instanceof ConstantDynamic array
-                && array.getName().equals(DATA)
+        return i instanceof LdcInsnNode constant && constant.cst instanceof ConstantDynamic array && isArray(array)
                 || i instanceof MethodInsnNode call && isInit(call.name);
     }
 
+    /** Returns whether a dynamic constant is the array. */
+    public static boolean isArray(ConstantDynamic constant) {
+        return constant.getName().equals(DATA);
+    }
+
     /** Whether a method of the class is the one that finds the array. */
-    static boolean isInit(String method) {
+    public static boolean isInit(String method) {
         return method.equals(INIT);
     }
 

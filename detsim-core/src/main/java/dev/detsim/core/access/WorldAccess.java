@@ -31,6 +31,9 @@ public interface WorldAccess extends Integration {
      */
     <T> T call(Callable<T> call) throws Exception;
 
+    /** Does the same for a call that uses nothing but the world's own objects, so that a daemon may reuse the run. */
+    <T> T compute(Callable<T> call) throws Exception;
+
     /** Runs a check in the calling thread. It sees the simulated clock, files and static fields, but takes no time and is never preempted. */
     void check(Runnable check);
 

@@ -74,8 +74,9 @@ final class WorldRun {
         JvmSetup.prepare();
         InliningLimits.review();
         WarmUpWorld.check();
-        return new WorldRun(options, HostedBody.hostOf(body), node -> HostedBody.prepare(body, node))
-                .run(DetsimAgentHooks.hasOpenTelemetry ? WorldRun::refuseOpenTelemetry : body);
+        var run = new WorldRun(options, HostedBody.hostOf(body), node -> HostedBody.prepare(body, node));
+        WorldInputs.begin(run.world.hooks());
+        return run.run(DetsimAgentHooks.hasOpenTelemetry ? WorldRun::refuseOpenTelemetry : body);
     }
 
     private static void refuseOpenTelemetry(Sim sim) {
@@ -97,6 +98,7 @@ final class WorldRun {
             world.releaseReferents();
             DetsimRaces.end(world.hooks());
             DetsimWrites.end(world.hooks());
+            WorldInputs.end(world.hooks());
             end(world.hooks());
             DetsimObjectPaths.takeBack(old);
         }

@@ -37,6 +37,7 @@ final class WorldSurroundings extends Surroundings {
             StackFrame asks = STACK.walk(frames -> frames.skip(OURS).findFirst()).orElseThrow();
             String place = asks.getFileName() + ":" + asks.getLineNumber();
             BuggifyCoverage.reached(place);
+            WorldInputs.addBuggifyPlace(place);
             return place;
         } finally {
             DetsimMode.exitReal();

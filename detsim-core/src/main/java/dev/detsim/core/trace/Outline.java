@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A compact record of the events of a run: the step, thread and kind of each value in the hash, and some bits of the hash after it. Every
@@ -36,6 +37,8 @@ public final class Outline implements Serializable {
     private long every = 1;
     private long place;
     private long last;
+    /** The result of {@link #switches} before the events were dropped; null in all but a {@link #summary}. */
+    private long @Nullable [] allSwitches;
 
     Outline() {
         this(MOST);
@@ -117,6 +120,9 @@ public final class Outline implements Serializable {
 
     /** Returns the hash codes of the switches between threads: from which thread to which, after what kind of event, and how early. */
     public BitSet switches() {
+        if (allSwitches != null) {
+            return BitSet.valueOf(allSwitches);
+        }
         var switches = new BitSet(SWITCH_BITS);
         for (int at = 1, seen = 0; at < size; at++) {
             long from = bits(chunks[(at - 1) >>> CHUNK_BITS][(at - 1) & (CHUNK - 1)], KIND, STEP);
@@ -144,7 +150,15 @@ public final class Outline implements Serializable {
         }
         thin.count = count;
         thin.last = last;
+        thin.allSwitches = allSwitches;
         return thin;
+    }
+
+    /** Returns a small copy with the same {@link #switches}. It has all events if there are at most {@code most}, and otherwise none. */
+    public Outline summary(int most) {
+        Outline small = thinned(count <= most ? most : 0);
+        small.allSwitches = count <= most ? null : switches().toLongArray();
+        return small;
     }
 
     /** Returns where this run first differs from another one; empty if it does not. */

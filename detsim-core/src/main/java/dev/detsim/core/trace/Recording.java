@@ -117,7 +117,12 @@ public record Recording(List<TraceEvent> events, long count, Folds folds, List<P
 
     /** Returns a copy whose outline keeps at most {@code most} events. */
     public Recording thinned(int most) {
-        var thin = new Folds(folds.count(), folds.marks(), folds.close(), folds.outline().thinned(most));
+        return with(folds.outline().thinned(most));
+    }
+
+    /** Returns a copy with another outline. */
+    public Recording with(Outline outline) {
+        var thin = new Folds(folds.count(), folds.marks(), folds.close(), outline);
         return new Recording(events, count, thin, printed, waiting, dated, strikes, switches, writes, input, sites,
                 evidence, symptoms);
     }

@@ -4,6 +4,8 @@ package dev.detsim.core.trace;
 public enum RunStatus {
     /** It has passed or failed by itself. */
     ENDED,
+    /** It has not run again, because it passed in an earlier build of this daemon, with the same inputs. */
+    REUSED,
     /** The watchdog has ended it, because its threads had polled for longer than its options allow. */
     POLLED_TOO_LONG,
     /** Its cut-off time has ended it, so it has no result unless it had failed before. */

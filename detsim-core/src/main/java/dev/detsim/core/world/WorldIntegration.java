@@ -72,6 +72,13 @@ final class WorldIntegration implements WorldAccess {
     @Override
     public <T> T call(Callable<T> call) throws Exception {
         threads.checkInside("WorldAccess");
+        DetsimCarrier.current().home.hasLeftSimulation = true;
+        return compute(call);
+    }
+
+    @Override
+    public <T> T compute(Callable<T> call) throws Exception {
+        threads.checkInside("WorldAccess");
         DetsimMode.enterReal();
         calls.incrementAndGet();
         DetsimCarrier.current().integrationCalls++;

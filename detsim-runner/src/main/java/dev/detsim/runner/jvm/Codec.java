@@ -188,20 +188,11 @@ public final class Codec {
 
     private record RecordForm(String type, Object[] values) implements Form {
         static RecordForm of(Record value) {
-            var accessors = RecordMembers.of(value.getClass()).accessors();
-            var values = new Object[accessors.size()];
-            Arrays.setAll(values, index -> component(value, accessors.get(index)));
+            var values = RecordMembers.valuesOf(value).toArray();
+            // A class that is written as it is may be initialised by that.
+            Arrays.setAll(values,
+                    index -> values[index] instanceof Class<?> type ? new ClassForm(type.getName()) : values[index]);
             return new RecordForm(value.getClass().getName(), values);
-        }
-
-        /** A class that is written as it is may be initialised by that. */
-        private static @Nullable Object component(Record value, Method part) {
-            try {
-                var component = part.invoke(value);
-                return component instanceof Class<?> type ? new ClassForm(type.getName()) : component;
-            } catch (ReflectiveOperationException impossible) {
-                throw new IllegalStateException("cannot read " + part, impossible);
-            }
         }
 
         @Override

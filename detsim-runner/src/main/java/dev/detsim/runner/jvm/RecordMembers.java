@@ -3,11 +3,13 @@ package dev.detsim.runner.jvm;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The accessible members of a record class. Looking them up takes far longer than using them, and a recording has millions of records. */
-record RecordMembers(Constructor<?> constructor, List<Method> accessors) {
+public record RecordMembers(Constructor<?> constructor, List<Method> accessors) {
     private static final ClassValue<RecordMembers> KNOWN = new ClassValue<>() {
         @Override
         protected RecordMembers computeValue(Class<?> type) {
@@ -26,5 +28,18 @@ record RecordMembers(Constructor<?> constructor, List<Method> accessors) {
 
     static RecordMembers of(Class<?> type) {
         return KNOWN.get(type);
+    }
+
+    /** Returns the components of a record, which may be null. */
+    public static List<@Nullable Object> valuesOf(Record record) {
+        var values = new ArrayList<@Nullable Object>();
+        for (var accessor : of(record.getClass()).accessors) {
+            try {
+                values.add(accessor.invoke(record));
+            } catch (ReflectiveOperationException impossible) {
+                throw new IllegalStateException("cannot read " + accessor, impossible);
+            }
+        }
+        return values;
     }
 }

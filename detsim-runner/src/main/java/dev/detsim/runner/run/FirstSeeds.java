@@ -2,6 +2,7 @@ package dev.detsim.runner.run;
 
 import dev.detsim.RunResult;
 import dev.detsim.core.random.SeedInput;
+import dev.detsim.core.trace.RunStatus;
 import dev.detsim.core.trace.SurveyResult;
 import java.time.Duration;
 import java.util.Collections;
@@ -33,10 +34,11 @@ public record FirstSeeds(List<RunResult> runs, List<SweepResult.Cost> batches, O
         BORROWED
     }
 
-    /** Returns a copy with another batch. */
+    /** Returns a copy with another batch. One that was only reused says nothing about the time of a seed. */
     public FirstSeeds and(List<RunResult> more, SweepResult.Cost cost) {
+        boolean isReused = !more.isEmpty() && more.stream().allMatch(run -> run.status() == RunStatus.REUSED);
         return new FirstSeeds(Stream.concat(runs.stream(), more.stream()).toList(),
-                Stream.concat(batches.stream(), Stream.of(cost)).toList(), error, origin);
+                isReused ? batches : Stream.concat(batches.stream(), Stream.of(cost)).toList(), error, origin);
     }
 
     /** Returns a copy with an unchecked exception. */

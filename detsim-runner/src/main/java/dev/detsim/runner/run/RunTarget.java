@@ -58,9 +58,18 @@ public final class RunTarget implements AutoCloseable {
         return printing(RunFiles.of(trial));
     }
 
+    /** Returns whether nothing shows or saves the output of a sweep's passing seeds. */
+    static boolean showsOnlyFailures(Trial trial) {
+        return !printsAtOnce(trial) && trial.settings().files().output().isEmpty();
+    }
+
+    private static boolean printsAtOnce(Trial trial) {
+        return trial.settings().output().nodes() != Settings.NodeOutput.OF_FAILURES || Worlds.isDebugged();
+    }
+
     /** Most seeds pass, and their output would hide that of the others. */
     private Printing printing(RunFiles files) {
-        if (trial.settings().output().nodes() != Settings.NodeOutput.OF_FAILURES || Worlds.isDebugged()) {
+        if (printsAtOnce(trial)) {
             return Printing.AT_ONCE;
         }
         var shown = trial.isFlakySearch() ? Printing.NOTHING : Printing.OF_FAILURES;

@@ -92,7 +92,8 @@ public final class Runs implements AutoCloseable {
 
     /** Runs the seeds of the trial. */
     public SweepResult sweep(SeedRules rules) {
-        return ended(new SweepDriver(this, rules).run(trial.plan(), target.visible(), target.clocks()));
+        var runner = new SeedReuse(trial).around(target.visible(), context.time().first().runs().isEmpty());
+        return ended(new SweepDriver(this, rules).run(trial.plan(), runner, target.clocks()));
     }
 
     /** Takes the runs of the trial's seeds from the files of shards. */

@@ -1,6 +1,7 @@
 package dev.detsim.runner.run;
 
 import dev.detsim.RunResult;
+import dev.detsim.core.trace.RunStatus;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -22,6 +23,7 @@ public final class Tally {
     private long seeds;
     private long aborted;
     private long known;
+    private long reused;
     private long steps;
     private long nanos;
 
@@ -43,6 +45,9 @@ public final class Tally {
         seeds++;
         if (isAborted(result)) {
             aborted++;
+        }
+        if (result.status() == RunStatus.REUSED) {
+            reused++;
         }
         steps += result.steps();
         nanos += result.nanos();
@@ -79,6 +84,11 @@ public final class Tally {
     /** How many seeds ended. */
     public long seeds() {
         return seeds;
+    }
+
+    /** Returns how many of them have kept the result of an earlier build. */
+    public long reused() {
+        return reused;
     }
 
     /** How many of them ended in a failed assumption, or in a known failure. */

@@ -14,12 +14,10 @@ import dev.detsim.runner.finding.RaceNotice;
 import dev.detsim.runner.finding.StopReason;
 import dev.detsim.runner.jvm.Conditions;
 import dev.detsim.runner.jvm.ProcessDied;
-import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.plan.Trial;
 import dev.detsim.runner.run.Runs;
 import dev.detsim.runner.run.TimeShare;
 import dev.detsim.runner.sweep.DataRaceError;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -125,14 +123,9 @@ public final class DataRaceSearch implements Search {
     private Optional<String> search(Runs runs, SeedSearch.Swept sweep) {
         var trial = sweep.trial();
         long nanosPerSeed = sweep.result().cost().cpuNanos() / Math.max(1, sweep.result().tally().seeds());
-        SeedProcess started;
-        try {
-            started = trial.detectsRacesHere() ? new ThisProcess(trial)
-                    : runs.jvm(nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES);
-        } catch (IllegalStateException | UncheckedIOException noJvm) {
-            return Optional.of(String.valueOf(noJvm.getMessage()));
-        }
-        try (var jvm = started) {
+        var conditions = nanosPerSeed < LONG_SEED.toNanos() ? Conditions.SEES_RACES_SOON : Conditions.SEES_RACES;
+        try (var jvm =
+                trial.detectsRacesHere() ? new ThisProcess(trial) : new LazyProcess(() -> runs.jvm(conditions))) {
             var detector = new DetectorRuns(trial, jvm);
             detect(runs, trial, detector);
             RaceNotice.of(trial.subject().spoken(), runs.record().findings().races()).filter(_ -> !isRequested)

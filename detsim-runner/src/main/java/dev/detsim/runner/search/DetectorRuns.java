@@ -6,6 +6,7 @@ import dev.detsim.runner.common.Deadline;
 import dev.detsim.runner.jvm.ProcessDied;
 import dev.detsim.runner.jvm.SeedProcess;
 import dev.detsim.runner.plan.Trial;
+import dev.detsim.runner.run.SeedReuse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutorCompletionService;
@@ -23,6 +24,7 @@ final class DetectorRuns {
 
     private final Trial trial;
     private final SeedProcess jvm;
+    private final SeedReuse reuse;
     private final int parallel;
     private Deadline nextLine;
 
@@ -35,6 +37,7 @@ final class DetectorRuns {
     DetectorRuns(Trial trial, SeedProcess jvm) {
         this.trial = trial;
         this.jvm = jvm;
+        reuse = new SeedReuse(trial);
         parallel = Math.clamp(Runtime.getRuntime().maxMemory() / HEAP_PER_WORLD, 1, trial.plan().parallel());
         nextLine = trial.nextProgressLine();
     }
@@ -42,6 +45,16 @@ final class DetectorRuns {
     /** Makes one run on the calling thread. */
     RunResult run(RunOptions options) throws ProcessDied {
         return jvm.run(trial.subject(), options);
+    }
+
+    private RunResult runUnlessKnown(RunOptions options) throws ProcessDied {
+        var known = reuse.ofDetector(options);
+        if (known.isPresent()) {
+            return known.get();
+        }
+        var run = run(options);
+        reuse.addOfDetector(options, run);
+        return run;
     }
 
     /**
@@ -69,7 +82,7 @@ final class DetectorRuns {
                 } else if (started.size() < seeds.size() && hasFreeCore(started, read)
                         && mayStart.test(started.size())) {
                     var options = seeds.get(started.size());
-                    started.add(finished.submit(() -> run(options)));
+                    started.add(finished.submit(() -> runUnlessKnown(options)));
                 } else if (read == started.size() || !await(finished)) {
                     return false;
                 }

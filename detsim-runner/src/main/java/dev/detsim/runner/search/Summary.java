@@ -75,7 +75,7 @@ public final class Summary {
 
     /** Returns the statistics of a plain class in one line. */
     public static String statistics(SweepResult result, FirstSeeds first) {
-        return Figures.seconds(result.cost().wallNanos()) + ", " + pace(result).strip()
+        return Figures.seconds(result.cost().wallNanos()) + ", " + pace(result).strip() + reused(result)
                 + first.survey().map(survey -> "; inputs from the seed: " + (survey.inputs().isEmpty() ? "none"
                         : survey.inputs().stream().map(input -> input.name().toLowerCase(Locale.ROOT).replace('_', ' '))
                                 .collect(Collectors.joining(", "))))
@@ -90,8 +90,8 @@ public final class Summary {
         var count = seeds.count() == Integer.MAX_VALUE
                 ? "%s (from seed %d)".formatted(Figures.count(result.tally().seeds(), "seed"), seeds.at(0))
                 : "%s of %s (%s)".formatted(ran, Figures.count(seeds.count(), "seed"), seeds);
-        return "%s %s in %s, %s%s%s".formatted(end, count, wall, failed(test, result, isLast), aborted(result),
-                lost(result));
+        return "%s %s in %s, %s%s%s%s".formatted(end, count, wall, failed(test, result, isLast), aborted(result),
+                lost(result), reused(result));
     }
 
     /** A sweep whose seeds all pass may fail for what they have not shown, and does not say "0 failed" before that. */
@@ -114,6 +114,11 @@ public final class Summary {
                 + (assumed == 0 ? "" : ", %s ended in a failed assumption".formatted(Figures.count(assumed)));
     }
 
+    private static String reused(SweepResult result) {
+        long reused = result.tally().reused();
+        return reused == 0 ? "" : ", %s reused from an earlier build".formatted(Figures.count(reused));
+    }
+
     private static String lost(SweepResult result) {
         var lost = result.all().lost();
         return lost.isEmpty() ? "" : lost.stream().map(seed -> Long.toString(seed.seed()))
@@ -122,6 +127,10 @@ public final class Summary {
 
     private static String pace(SweepResult result) {
         var tally = result.tally();
+        if (tally.reused() > 0) {
+            return "  %s, %s of virtual time".formatted(Figures.count(tally.steps(), "step"),
+                    Figures.seconds(tally.nanos()));
+        }
         return "  %s seeds/s, %s, %s of virtual time (%s s per CPU second)".formatted(
                 Figures.perSecond(tally.seeds(), result.cost().wallNanos()),
                 Figures.count(tally.steps(), "step"), Figures.seconds(tally.nanos()),

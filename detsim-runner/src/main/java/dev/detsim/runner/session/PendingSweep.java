@@ -21,6 +21,7 @@ import dev.detsim.runner.run.FirstSeeds;
 import dev.detsim.runner.run.Overruns;
 import dev.detsim.runner.run.Progress;
 import dev.detsim.runner.run.RunTarget;
+import dev.detsim.runner.run.SeedReuse;
 import dev.detsim.runner.run.Sweep;
 import dev.detsim.runner.run.Tally;
 import dev.detsim.runner.run.TimeShare;
@@ -49,6 +50,8 @@ final class PendingSweep implements TimeBudget.Claim {
     private Consumer<RunResult> announcer = _ -> {};
     private FirstSeeds first = FirstSeeds.NONE;
     private HandlingSurvey calls = HandlingSurvey.NONE;
+    /** The number of seeds after the first that have a result from an earlier build. */
+    private int reusable;
     private boolean hasEnded;
 
     /**
@@ -114,7 +117,9 @@ final class PendingSweep implements TimeBudget.Claim {
             SeedRunner shown = onFailure.isEmpty() && own.settings().output().nodes() == Settings.NodeOutput.OF_FAILURES
                     ? (options, _) -> target.run(options.shown(Printing.NOTHING)) : target.visible();
             var usual = first.coldTime();
-            SeedRunner limited = (options, body) -> shown.run(Overruns.limited(
+            var reuse = new SeedReuse(own);
+            var reusing = reuse.around(shown, isFirst);
+            SeedRunner limited = (options, body) -> reusing.run(Overruns.limited(
                     survey.filter(_ -> isFirst).map(options::surveying).orElse(options), deadline, usual), body);
             var result = sweep.run(limited, own.body(), new Sweep.Control() {
                 @Override
@@ -132,6 +137,7 @@ final class PendingSweep implements TimeBudget.Claim {
                 }
             });
             first = first.and(runs, result.cost());
+            reusable = isFirst ? reuse.reusable() : reusable;
             // The other tests of a plain class still need their seeds.
             hasEnded = result.failures().stream().anyMatch(run -> run.tests().isEmpty() || Sweep.isHarmful(run));
         }
@@ -180,8 +186,10 @@ final class PendingSweep implements TimeBudget.Claim {
         } else if (hasSearches() || trial.settings().execution().check() > 0) {
             return Double.POSITIVE_INFINITY;
         }
-        return Math.ceilDiv(seedsLeft(), trial.plan().parallel()) * (double) first.warmTime().toNanos()
-                + (double) timeAfterSeeds(trial).toNanos();
+        int unknown = Math.max(0, trial.plan().seeds().count() - 1 - reusable);
+        return Math.ceilDiv(Math.min(seedsLeft(), unknown), trial.plan().parallel())
+                * (double) first.warmTime().toNanos()
+                + (unknown == 0 && reusable > 0 ? 0 : (double) timeAfterSeeds(trial).toNanos());
     }
 
     private Duration timeAfterSeeds(Trial own) {

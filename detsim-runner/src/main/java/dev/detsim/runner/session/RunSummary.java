@@ -21,6 +21,7 @@ import dev.detsim.runner.finding.TestOutcome;
 import dev.detsim.runner.finding.TestRecord;
 import dev.detsim.runner.finding.TestResult;
 import dev.detsim.runner.output.NoticeText;
+import dev.detsim.runner.run.FirstSeeds;
 import dev.detsim.runner.run.Sweep;
 import dev.detsim.runner.run.Tally;
 import dev.detsim.runner.search.SeedSearch;
@@ -220,6 +221,11 @@ public final class RunSummary {
         var subject = run.record().subject();
         if (stop == StopReason.REFUSED) {
             return; // The table lists the refused tests, and the sweep of the others.
+        }
+        // The classes of a shared world have the same seeds.
+        if (sweep.result().tally().reused() > 0 && run.time().first().origin() != FirstSeeds.Origin.BORROWED) {
+            rows.put(Section.REUSED + subject.id(),
+                    new SummaryRow(Section.REUSED, nameOf(subject), sweep.result().tally().reused(), ""));
         }
         boolean isComplete = stop == StopReason.COMPLETE;
         String text = seedsOf(ran, planned) + "  " + stop

@@ -9,6 +9,7 @@ import dev.detsim.runner.finding.Check;
 import dev.detsim.runner.finding.TestResult;
 import dev.detsim.runner.jvm.Build;
 import dev.detsim.runner.jvm.SeedProcessPool;
+import dev.detsim.runner.jvm.daemon.SeedMemory;
 import dev.detsim.runner.jvm.launch.ProofLedger;
 import dev.detsim.runner.option.Mode;
 import dev.detsim.runner.option.Searches;
@@ -302,6 +303,7 @@ public final class SubjectRunner implements AutoCloseable {
     public void close() {
         console.close();
         jvms.close();
+        SeedMemory.settle();
         if (settings.mode() instanceof Mode.FixVerification(Path report)) {
             closeProof(report);
         }

@@ -30,6 +30,8 @@ public record SummaryRow(Section section, String rank, String subject, long test
     /** The parts of the table, in their order. */
     public enum Section {
         SIMULATED, FAILED, RACE, NOTICE, INCOMPLETE,
+        /** Seeds that have kept the result of an earlier build. It holds them in place of a number of tests. */
+        REUSED,
         /** An incomplete check that has run out of time. Its rank is the name of the check. */
         OUT_OF_TIME,
         /** The budget with which the check that its rank names would finish. It holds seconds in place of a number of tests. */

@@ -8,6 +8,7 @@ import dev.detsim.core.run.Worlds;
 import dev.detsim.runner.common.plugin.Jacoco;
 import dev.detsim.runner.common.plugin.WorkLength;
 import dev.detsim.runner.jvm.Loaders;
+import dev.detsim.runner.jvm.launch.BuildStart;
 import dev.detsim.runner.jvm.launch.DaemonDirectory;
 import dev.detsim.runner.jvm.launch.Daemons;
 import dev.detsim.runner.jvm.launch.HostMain;
@@ -22,6 +23,7 @@ import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -36,6 +38,7 @@ public final class DaemonMain {
     private static final int MEMORY_DIVISOR = 4 * DaemonDirectory.MOST_IDLE;
     /** The time in which cleaners run and idle carrier threads end. Until then, they may refer to the last simulation. */
     private static final Duration SETTLING_TIME = Duration.ofMillis(1200);
+    private static final Duration OLDEST_DATE = Duration.ofDays(1);
     private static final long PID = ProcessHandle.current().pid();
 
     private final DaemonDirectory directory;
@@ -43,8 +46,11 @@ public final class DaemonMain {
     private final String workFile;
     private final ClassPathState classPath;
     private final Readers readers = new Readers();
-    private final RememberedFiles files = RememberedFiles.watch(readers);
+    private final SeedMemory seeds = SeedMemory.start(readers);
+    private final RememberedFiles files = RememberedFiles.watch(readers, seeds::reads);
     private final RememberedProperties properties = new RememberedProperties(readers::mayRemember);
+    /** The start date of the latest build's worlds. Later builds keep it, because it is an input of each seed. */
+    private Optional<Instant> date = Optional.empty();
     /** The settings of the latest build; null before the first. */
     private HostMessage.@Nullable Hello latest;
 
@@ -94,7 +100,7 @@ public final class DaemonMain {
         var hello = server.awaitHello().orElse(null);
         boolean isFirst = latest == null;
         var refusal = hello == null || isFirst ? Optional.<String>empty() : whyOutdated(hello);
-        server.answerHello(refusal);
+        server.answerHello(refusal, date.filter(DaemonMain::isRecent));
         if (hello == null || refusal.isPresent()) {
             return Optional.empty();
         }
@@ -107,6 +113,8 @@ public final class DaemonMain {
         var packages = Set.copyOf(classPath.packages());
         readers.setProject(packages);
         var scope = ProjectScope.open(packages);
+        seeds.beginBuild(packages, () -> classPath.classFiles().stream().map(file -> file.toFile().lastModified())
+                .allMatch(written -> written != 0 && written <= start));
         HostMain.serve(server);
         writeCoverage();
         if (!server.isIdle() || mustEnd(settings.change().or(ProjectScope::obstacle), hello)) {
@@ -120,6 +128,8 @@ public final class DaemonMain {
         if (isFirst) {
             WorkLength.recordNow(workFile);
         }
+        date = Optional.of(BuildStart.current().time());
+        seeds.endBuild();
         files.endBuild();
         properties.endBuild(classPath.classFiles(), start);
         RewrittenClasses.store();
@@ -138,6 +148,11 @@ public final class DaemonMain {
         boolean hasSameTests = build.noteFile().equals(latest.noteFile());
         return classPath.change().or(files::change).or(() -> properties.change(classPath.classFiles(), hasSameTests))
                 .or(PerBuild::change);
+    }
+
+    private static boolean isRecent(Instant date) {
+        var age = Duration.between(date, Instant.now());
+        return !age.isNegative() && age.compareTo(OLDEST_DATE) < 0;
     }
 
     private static Optional<String> leak(ProjectScope closed) throws InterruptedException {

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Arrays;
 import java.util.zip.CRC32;
+import java.util.zip.CRC32C;
 
 /** Texts that differ if a file has changed. */
 final class FileVersions {
@@ -33,12 +34,29 @@ final class FileVersions {
             } else if (Files.size(file) > LARGEST_READ) {
                 return stamp(file);
             }
-            var sum = new CRC32();
-            sum.update(Files.readAllBytes(file));
-            return Files.size(file) + " " + sum.getValue();
+            return checksum(Files.readAllBytes(file));
         } catch (IOException e) {
             return "unreadable";
         }
+    }
+
+    /** Returns a version that also has what a simulated disk shows of a link and of permissions. */
+    static String entry(Path file) {
+        try {
+            return (Files.isSymbolicLink(file) ? Files.readSymbolicLink(file) + " " : "")
+                    + (Files.isExecutable(file) ? "x " : "") + content(file);
+        } catch (IOException e) {
+            return "unreadable";
+        }
+    }
+
+    /** Returns the length of some bytes, and two checksums. */
+    static String checksum(byte[] bytes) {
+        var one = new CRC32();
+        one.update(bytes);
+        var other = new CRC32C();
+        other.update(bytes);
+        return bytes.length + " " + one.getValue() + " " + other.getValue();
     }
 
     /** Returns a version that changes with the names in a directory. */

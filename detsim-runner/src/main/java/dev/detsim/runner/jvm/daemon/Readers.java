@@ -1,8 +1,10 @@
 package dev.detsim.runner.jvm.daemon;
 
+import dev.detsim.core.run.InputTracker;
 import java.lang.StackWalker.StackFrame;
 import java.nio.file.spi.FileTypeDetector;
 import java.util.List;
+import java.util.Optional;
 import java.util.ResourceBundle;
 import java.util.Set;
 
@@ -31,6 +33,25 @@ final class Readers {
 
     private volatile Set<String> project = Set.of();
 
+    /** Who may keep a result until the end of the build. */
+    sealed interface Keeper {
+        /** It cannot reach a run in this way. */
+        record None() implements Keeper {
+        }
+
+        /** The caller's world. */
+        record World() implements Keeper {
+        }
+
+        /** A class of the project, whose static initializer runs once for all worlds. */
+        record Initializer(String type) implements Keeper {
+        }
+
+        /** The JDK, or a library that all worlds share. */
+        record Jvm() implements Keeper {
+        }
+    }
+
     /** Sets the packages whose classes end with each build. */
     void setProject(Set<String> packages) {
         project = Set.copyOf(packages);
@@ -53,6 +74,67 @@ final class Readers {
         });
     }
 
+    /** Returns who may keep the result of the project's code that the calling thread runs outside of a simulated process. */
+    Keeper keeperOfCode() {
+        return STACK.walk(frames -> frames.dropWhile(frame -> !isOfProject(frame.getDeclaringClass()))
+                .flatMap(frame -> keeperOfCode(frame).stream()).findFirst()).orElse(new Keeper.Jvm());
+    }
+
+    /** detsim itself calls such code only to describe the objects of a world. */
+    private Optional<Keeper> keeperOfCode(StackFrame frame) {
+        var type = frame.getDeclaringClass();
+        if (isOfProject(type) && isInitializer(frame)) {
+            return Optional.of(new Keeper.Initializer(type.getName()));
+        } else if (isOfDetsim(type) && InputTracker.isInWorld()) {
+            return Optional.of(new Keeper.World());
+        }
+        return remembers(frame) || (!isOfJdk(type) && !isOfDetsim(type) && InputTracker.isShared(type.getName()))
+                ? Optional.of(new Keeper.Jvm()) : Optional.empty();
+    }
+
+    /** Returns who may keep what the calling thread finds in a file or a directory. */
+    Keeper keeperOfFile() {
+        boolean isInWorld = InputTracker.isInWorld();
+        return STACK.walk(frames -> frames.dropWhile(frame -> isOfDetsim(frame.getDeclaringClass()))
+                .flatMap(frame -> keeperOfFile(frame, isInWorld).stream()).findFirst())
+                .orElse(isInWorld ? new Keeper.World() : new Keeper.Jvm());
+    }
+
+    /** In a world, detsim's frames are those of the simulated disk. Outside, they read plans and write reports. */
+    private Optional<Keeper> keeperOfFile(StackFrame frame, boolean isInWorld) {
+        var type = frame.getDeclaringClass();
+        if (type == FileVersions.class || isLoading(frame)) {
+            return Optional.of(new Keeper.None());
+        } else if (isOfDetsim(type)) {
+            return isInWorld || isOfJdk(type) ? Optional.empty() : Optional.of(new Keeper.None());
+        } else if (isOfJdk(type)) {
+            return isInitializer(frame) ? Optional.of(new Keeper.Jvm()) : Optional.empty();
+        }
+        return Optional.of(isInWorld && !isInitializer(frame) && !InputTracker.isShared(type.getName())
+                ? new Keeper.World() : new Keeper.Jvm());
+    }
+
+    /** Returns whether a frame loads or rewrites a class of the class path. The agent reports each use of such a class. */
+    private static boolean isLoading(StackFrame frame) {
+        String type = frame.getClassName();
+        return type.startsWith("dev.detsim.agent.") || type.startsWith("sun.instrument.")
+                || (type.equals("jdk.internal.loader.BuiltinClassLoader")
+                        && frame.getMethodName().equals("loadClassOrNull"));
+    }
+
+    private boolean isOfProject(Class<?> type) {
+        return !isOfJdk(type) && project.contains(type.getPackageName());
+    }
+
+    private boolean isOfDetsim(Class<?> type) {
+        return !isOfProject(type)
+                && (type.getName().startsWith("dev.detsim.") || type.getName().startsWith("java.lang.Detsim"));
+    }
+
+    private static boolean isInitializer(StackFrame frame) {
+        return frame.getMethodName().equals("<clinit>");
+    }
+
     private static boolean isListener(StackFrame frame) {
         return LISTENERS.contains(frame.getDeclaringClass());
     }
@@ -65,7 +147,7 @@ final class Readers {
 
     private static boolean remembers(StackFrame frame) {
         var type = frame.getDeclaringClass();
-        return (isOfJdk(type) && !isPassing(type)) || frame.getMethodName().equals("<clinit>");
+        return (isOfJdk(type) && !isPassing(type)) || isInitializer(frame);
     }
 
     @SuppressWarnings("ReferenceEquality") // Layers have no other equality.

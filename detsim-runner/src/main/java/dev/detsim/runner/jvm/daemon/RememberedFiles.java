@@ -1,5 +1,6 @@
 package dev.detsim.runner.jvm.daemon;
 
+import dev.detsim.core.run.Input;
 import dev.detsim.core.run.ProjectScope;
 import java.io.File;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -27,14 +29,16 @@ final class RememberedFiles {
     private final List<String> ignored = new ArrayList<>(OF_THE_KERNEL);
     private final List<String> classDirectories = new ArrayList<>();
     private final Readers readers;
+    private final Consumer<Input> onRead;
     private final Map<Path, String> contents = new ConcurrentSkipListMap<>();
     private final Map<Path, String> listings = new ConcurrentSkipListMap<>();
     /** Tells for each written file whether it existed after the last build. */
     private final Map<Path, Boolean> outputs = new ConcurrentSkipListMap<>();
 
     /** Creates an empty record. {@link ClassPathState} watches the jars and the class files. */
-    private RememberedFiles(Readers readers, String classPath) {
+    private RememberedFiles(Readers readers, Consumer<Input> onRead, String classPath) {
         this.readers = readers;
+        this.onRead = onRead;
         for (String entry : classPath.split(File.pathSeparator, -1)) {
             var file = new File(entry);
             (file.isDirectory() ? classDirectories : ignored).addAll(List.of(file.getAbsolutePath(), realPath(file)));
@@ -50,9 +54,9 @@ final class RememberedFiles {
         }
     }
 
-    /** Starts to record the lookups of this JVM. */
-    static RememberedFiles watch(Readers readers) {
-        var files = new RememberedFiles(readers, System.getProperty("java.class.path"));
+    /** Starts to record the lookups of this JVM. {@code onRead} gets all reads of files that can change while the daemon lives. */
+    static RememberedFiles watch(Readers readers, Consumer<Input> onRead) {
+        var files = new RememberedFiles(readers, onRead, System.getProperty("java.class.path"));
         // The listeners also run while a class is loaded, and must then find their own classes ready.
         files.read(System.getProperty("java.home"));
         FileVersions.content(Path.of(System.getProperty("java.home"), "conf", "security", "java.security"));
@@ -63,10 +67,18 @@ final class RememberedFiles {
 
     private void read(String name) {
         note(name, contents, FileVersions::content);
+        passOn(Input.Kind.FILE, name);
     }
 
     private void listed(String name) {
         note(name, listings, FileVersions::listing);
+        passOn(Input.Kind.LISTING, name);
+    }
+
+    private void passOn(Input.Kind kind, String name) {
+        if (!isIn(name, ignored)) {
+            onRead.accept(new Input(kind, name));
+        }
     }
 
     private void written(String name) {

@@ -13,6 +13,8 @@
  * <li>It ends if a build has left anything else. {@link dev.detsim.core.run.ProjectScope} knows the usual causes, such as escapes and native
  * libraries, and the garbage collector shows whether anything still refers to the project.
  * </ol>
+ *
+ * <p>Only the results of passing seeds outlive a build, in the {@link SeedMemory}.
  */
 @NullMarked
 package dev.detsim.runner.jvm.daemon;

@@ -23,8 +23,12 @@ public record BuildStart(long base, Instant time) {
     }
 
     static String text() {
-        return Objects.requireNonNullElseGet(System.getProperty(PROPERTY), () -> BuildMemory.update(PROPERTY,
-                text -> text.isEmpty() ? new SplittableRandom().nextLong(BASES) + "@" + Instant.now().getEpochSecond()
-                        : text));
+        return Objects.requireNonNullElseGet(System.getProperty(PROPERTY), () -> propose(Instant.now()));
+    }
+
+    /** Chooses this time, unless the build has its values already, and returns the {@link #text}. */
+    static String propose(Instant time) {
+        return BuildMemory.update(PROPERTY,
+                text -> text.isEmpty() ? new SplittableRandom().nextLong(BASES) + "@" + time.getEpochSecond() : text);
     }
 }

@@ -6,10 +6,12 @@ import dev.detsim.runner.common.plugin.JvmTuning;
 import dev.detsim.runner.common.plugin.OptionValues;
 import java.io.File;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
@@ -147,6 +149,10 @@ public final class Daemons {
             var answer = connection.ask(hello, started.isPresent() ? IDLE_TIME : ANSWER_TIMEOUT);
             var refusal = answer.map(HostMessage.Done::failure);
             if (answer.isPresent() && refusal.isEmpty()) {
+                String date = new String(answer.get().payload(), StandardCharsets.UTF_8);
+                if (!date.isEmpty()) {
+                    BuildStart.propose(Instant.parse(date));
+                }
                 connection.whileWaiting(log::printNew);
                 ChildJvm.endWithBuild(connection, Optional.empty());
                 return Optional.of(connection);

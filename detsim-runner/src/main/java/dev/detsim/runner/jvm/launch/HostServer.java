@@ -4,7 +4,9 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -42,9 +44,10 @@ public final class HostServer implements Runnable {
         return HostMessage.readFrom(requests).map(HostMessage.Hello.class::cast);
     }
 
-    /** Answers that message, with the reason if this JVM cannot serve the build. */
-    public void answerHello(Optional<String> refusal) {
-        send(new HostMessage.Done(List.of(), List.of(),
+    /** Answers that message, with the reason if this JVM cannot serve the build, and the start date that it proposes. */
+    public void answerHello(Optional<String> refusal, Optional<Instant> date) {
+        send(new HostMessage.Done(List.of(), List.of(), Duration.ZERO,
+                date.map(Instant::toString).orElse("").getBytes(StandardCharsets.UTF_8),
                 refusal.map(IllegalStateException::new).map(RelayedThrowable::of).orElse(null)));
     }
 

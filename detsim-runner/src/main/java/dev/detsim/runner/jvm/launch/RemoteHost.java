@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 final class RemoteHost implements TestHost {
     private final Callable<Connection> connect;
     private final Consumer<Connection> release;
-    private final HostMessage.Open open;
+    /** Is called after the connection is made, because a daemon proposes the start date. */
+    private final Supplier<HostMessage.Open> open;
     private @Nullable Connection connection;
 
     RemoteHost(Callable<Connection> connect, Consumer<Connection> release, String hostClass,
@@ -22,8 +24,10 @@ final class RemoteHost implements TestHost {
         this.connect = connect;
         this.release = release;
         var properties = new TreeMap<>(JvmArguments.inheritedProperties(System.getProperties()));
-        properties.put(BuildStart.PROPERTY, BuildStart.text());
-        this.open = new HostMessage.Open(hostClass, parameters, properties);
+        open = () -> {
+            properties.put(BuildStart.PROPERTY, BuildStart.text());
+            return new HostMessage.Open(hostClass, parameters, properties);
+        };
     }
 
     @Override
@@ -62,7 +66,7 @@ final class RemoteHost implements TestHost {
         if (connection == null || !connection.isOpen()) {
             var fresh = connect.call();
             try {
-                call(fresh, open, () -> false);
+                call(fresh, open.get(), () -> false);
             } catch (Throwable e) {
                 release.accept(fresh);
                 throw e;

@@ -57,9 +57,12 @@ public record ClosingTable(List<SummaryRow> rows) {
 
     String headline() {
         long simulated = count(Section.SIMULATED);
-        return String.format(Locale.ROOT, "detsim: %,d %s simulated, %,d not simulated, %,d failed%s", simulated,
+        long reused = count(Section.REUSED);
+        return String.format(Locale.ROOT, "detsim: %,d %s simulated, %,d not simulated, %,d failed%s%s", simulated,
                 simulated == 1 ? "test" : "tests", count(Section.UNSIMULATED), count(Section.FAILED),
-                in(Section.UNFINISHED).isEmpty() ? "" : " so far; the run has not finished");
+                in(Section.UNFINISHED).isEmpty() ? "" : " so far; the run has not finished",
+                reused == 0 ? ""
+                        : String.format(Locale.ROOT, "; %,d %s reused", reused, reused == 1 ? "seed" : "seeds"));
     }
 
     /** Returns the lines of the whole table. */

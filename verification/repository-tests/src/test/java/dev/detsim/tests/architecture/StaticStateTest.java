@@ -26,7 +26,7 @@ class StaticStateTest {
             "PluginDaemon.isDecided", "PooledCarrier.IDLE", "ProgramLoader.KNOWN",
             "ReplayEntry.ASKED", "ReplayEntry.FOUND", "ReplayOrder.isReplayJvm", "Secrets.EXAMINED", "Secrets.KNOWN",
             "Secrets.openedFiles", "InliningLimits.isLowered",
-            "SeparateLoader.isStarted", "ServerVersion.known", "SessionCheck.OPEN",
+            "SeedMemory.instance", "SeparateLoader.isStarted", "ServerVersion.known", "SessionCheck.OPEN",
             "SharedOutput.err", "SharedOutput.out", "SharedRunner.current", "SlowRuns.RUNS", "Snapshot.isWarm",
             "SuiteEntry.LAST", "Surroundings.RUNS", "Surroundings.sharedJvms", "TestHosts.IDLE", "TestJvm.client",
             "TrimmedFrames.OF_OTHER_JVMS", "Unblocker.captured", "Unblocker.worlds", "VmList.LOCK", "VmList.outside",

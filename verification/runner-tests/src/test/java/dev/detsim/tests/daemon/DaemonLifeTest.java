@@ -110,6 +110,15 @@ class DaemonLifeTest {
         assertThat(warm.isWarm()).as(warm.output()).isTrue();
         assertThat(takeCoverage()).containsKey("shop/Shop").isEqualTo(fresh);
 
+        project.addAll(LateInput.SHARED_CONSTANT_FROM_A_METHOD.files("shop", 1));
+        project.addAll(LateInput.METHOD.files("shop.late", 1));
+        project.buildInCi("OneTest", "late.OneTest");
+        var ofAllSeeds = takeCoverage();
+        project.build("OneTest", "late.OneTest");
+        assertThat(takeCoverage()).containsKeys("shop/Part", "shop/Source", "shop/late/Part").isEqualTo(ofAllSeeds);
+        assertThat(project.build("OneTest", "late.OneTest").output().split("2 reused", -1)).hasSize(3);
+        assertThat(takeCoverage()).isEqualTo(ofAllSeeds);
+
         project.close();
         assertThat(project.root.resolve("jacoco.exec")).doesNotExist();
     }

@@ -31,8 +31,9 @@ final class ShopProject implements AutoCloseable {
     private static final String DEPENDENCIES = Stream
             .of(System.getProperty("java.class.path").split(File.pathSeparator))
             .filter(entry -> entry
-                    .matches(".*(detsim-(api|agent|core|net|fs|natives|runner|junit)|junit-jupiter|gson|opentest4j"
-                            + "|junit-platform-(commons|engine|launcher)|apiguardian|byte-buddy|slf4j-api)[^/]*(/target/[^/]*)?"))
+                    .matches(
+                            ".*(detsim-(api|agent|core|net|fs|natives|runner|junit|check)|junit-jupiter|gson|opentest4j"
+                                    + "|junit-platform-(commons|engine|launcher)|apiguardian|byte-buddy|slf4j-api)[^/]*(/target/[^/]*)?"))
             .collect(Collectors.joining(File.pathSeparator));
 
     final Path root;
@@ -102,6 +103,17 @@ final class ShopProject implements AutoCloseable {
     void add(String file, String text) throws IOException {
         write(file, text);
         javac("target/classes", List.of(file));
+    }
+
+    /** Writes files by their paths, and compiles the sources among them. */
+    void addAll(Map<String, String> files) throws IOException {
+        for (var file : files.entrySet()) {
+            write(file.getKey(), file.getValue());
+        }
+        var sources = files.keySet().stream().filter(file -> file.endsWith(".java")).sorted().toList();
+        if (!sources.isEmpty()) {
+            javac("target/classes", sources);
+        }
     }
 
     private void compileLibrary() throws IOException {
