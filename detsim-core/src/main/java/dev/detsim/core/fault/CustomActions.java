@@ -77,7 +77,7 @@ public final class CustomActions {
         });
     }
 
-    /** Ends the faults in force. A connection that a fault has broken can block an end until TCP gives up, so a second wait follows that. */
+    /** Ends the faults in force. An action may hang on what a fault has broken, so TCP's timeouts and an interrupt come before a second wait. */
     void finish() {
         List.copyOf(inForce).forEach(occurrence -> occurrence.ending.countDown());
         long start = clock.now();
@@ -85,6 +85,7 @@ public final class CustomActions {
         try {
             if (!awaitAll(start + wait)) {
                 var _ = access.timeOutBrokenConnections();
+                List.copyOf(inForce).forEach(Occurrence::interrupt);
                 if (!awaitAll(start + 2 * wait)) {
                     throw inForce.getFirst().unfinished(2 * wait);
                 }
@@ -110,6 +111,8 @@ public final class CustomActions {
         private final SimNode target;
         private final String text;
         private @Nullable Exception latest;
+        /** The thread of the latest action. */
+        private @Nullable Thread acting;
 
         Occurrence(CustomFault fault, FaultEvent event, SimNode target) {
             this.fault = fault;
@@ -154,10 +157,17 @@ public final class CustomActions {
                     access.fail(e);
                 }
             }).facade());
+            acting = thread;
             if (!thread.join(TIMEOUT)) {
-                thread.interrupt();
+                interrupt();
             }
             return hasReturned[0];
+        }
+
+        void interrupt() {
+            if (acting != null) {
+                acting.interrupt();
+            }
         }
 
         private void threw(Exception exception) {

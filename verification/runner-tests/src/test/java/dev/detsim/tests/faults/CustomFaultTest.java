@@ -128,6 +128,13 @@ class CustomFaultTest {
     }
 
     @Test
+    void aStartThatHangsDoesNotFailATestWithAShortTimeLimit() throws IOException {
+        var fault = CustomFault.of("transfer", _ -> Thread.sleep(Long.MAX_VALUE));
+        assertThat(runPlan("time-limit 20s\nfault custom transfer n2 at 9s for 0s\n", withOnly(fault)).failure())
+                .isEmpty();
+    }
+
+    @Test
     void anEndThatNeverReturnsFailsTheTest() throws IOException {
         var fault = removal().endingWith(_ -> {
             throw new IOException("no leader");
