@@ -18,11 +18,14 @@ public final class SeedReuse {
     private final Trial trial;
     private final Optional<KnownSeeds> known;
 
-    /** Looks up the seeds of a trial. Nothing is reused if the options ask for the output of passing seeds. */
+    /**
+     * Looks up the seeds of a trial. Nothing is reused if the options ask for the output of passing seeds, or require the conditions of the
+     * classes that they load.
+     */
     public SeedReuse(Trial trial) {
         this.trial = trial;
         boolean isPossible = trial.settings().mode() instanceof Mode.Sweep && !trial.isSingleSeed()
-                && RunTarget.showsOnlyFailures(trial);
+                && RunTarget.showsOnlyFailures(trial) && !trial.settings().execution().requiresConditions();
         known = isPossible ? SeedMemory.of(trial.subject()) : Optional.empty();
     }
 
