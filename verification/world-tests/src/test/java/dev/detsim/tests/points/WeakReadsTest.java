@@ -41,7 +41,7 @@ class WeakReadsTest {
     private static final int ROUNDS = 20;
     private static final String FINE = " with plain memory";
 
-    private record Case(String name, SimBody body) {
+    record Case(String name, SimBody body) {
         @Override
         public String toString() {
             return name;
@@ -80,7 +80,7 @@ class WeakReadsTest {
     void countsAreExactOnceTheWritersHaveEnded() {
         assertThat(fails(_ -> {
             for (Map<Integer, Integer> map : sharedMaps()) {
-                handOver(key -> map.put(key, key), map::remove, () -> map.size() >= 0);
+                handOver(key -> map.put(key, key), map::remove, () -> map.size() <= ROUNDS);
                 assertThat(map.size()).isZero();
             }
         }, FINE, 50)).isFalse();
@@ -96,7 +96,7 @@ class WeakReadsTest {
                     }
                 }).start();
                 while (!map.containsKey(1)) {
-                    Thread.yield();
+                    Thread.onSpinWait();
                 }
                 node.kill();
                 Thread.sleep(1000);
