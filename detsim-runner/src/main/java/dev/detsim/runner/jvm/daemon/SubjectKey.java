@@ -2,6 +2,7 @@ package dev.detsim.runner.jvm.daemon;
 
 import dev.detsim.runner.common.Subject;
 import dev.detsim.runner.jvm.RecordMembers;
+import dev.detsim.runner.jvm.launch.JvmArguments;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -40,10 +41,11 @@ final class SubjectKey {
     }
 
     /**
-     * JUnit's configuration parameters include all system properties. Those that a simulation sees are the same in each build of a daemon, and
+     * JUnit's configuration parameters include the system properties of the test JVM. Those that a simulation sees are the same in each build of a daemon, and
      * the options among the others are in each run's plan.
      */
     private static boolean isSystemProperty(Map.Entry<?, ?> entry) {
-        return entry.getValue().equals(System.getProperties().get(entry.getKey()));
+        return entry.getKey() instanceof String name
+                && (JvmArguments.describesJvm(name) || entry.getValue().equals(System.getProperties().get(name)));
     }
 }

@@ -97,6 +97,18 @@ class SeedReuseTest {
         }
     }
 
+    /** The selection is part of the test JVM's command, and so of JUnit's configuration parameters. */
+    @Test
+    void aPlainTestKeepsItsSeedsInAnotherSelection() throws Exception {
+        project.options.put("plugin", "-Ddev.detsim.launch.added=agent");
+        project.options.put("all", "-Ddetsim.all=true");
+        project.addAll(Map.of("shop/DiceTest.java",
+                "package shop; class DiceTest { @org.junit.jupiter.api.Test void rolls() { Math.random(); } }"));
+        project.build("DiceTest", "greets");
+
+        assertThat(project.build("DiceTest").output()).contains("9 " + REUSED, "0 failed; 9 seeds reused");
+    }
+
     @Test
     void aBudgetReusesSeedsToo() throws Exception {
         buildOf("", "-Ddetsim.budget=1m");
