@@ -14,6 +14,7 @@ final class WorldInputs extends DetsimInputs {
     private final Set<String> buggifyPlaces = new HashSet<>();
 
     /** The probes that a world has set in one of JaCoCo's arrays. JaCoCo keeps an array for as long as its class file stays the same. */
+    @SuppressWarnings("ArrayRecordComponent") // It stands for JaCoCo's own array, and is never compared.
     private record Hits(boolean[] probes, BitSet indexes) {
         void add() {
             indexes.stream().forEach(index -> probes[index] = true);
@@ -76,7 +77,8 @@ final class WorldInputs extends DetsimInputs {
     private Runnable effects() {
         var coverage = new ArrayList<Hits>();
         for (int index = 0; index < classes(); index++) {
-            if (ownProbes(index) instanceof boolean[] own) {
+            boolean[] own = ownProbes(index);
+            if (own != null) {
                 var hits = new BitSet();
                 for (int probe = 0; probe < own.length; probe++) {
                     hits.set(probe, own[probe]);

@@ -47,7 +47,7 @@ public final class SeedMemory {
     /** Makes this JVM remember seeds. */
     static SeedMemory start(Readers readers) {
         var memory = new SeedMemory(readers);
-        InputTracker.start(code -> !(memory.build instanceof BuildInputs own) || own.runs(code));
+        InputTracker.start(memory::runs);
         // The listeners also run while a class is loaded, and must then find their own classes ready.
         var _ = Readers.Keeper.class.getPermittedSubclasses();
         var _ = readers.keeperOfCode();
@@ -59,8 +59,10 @@ public final class SeedMemory {
 
     /** Returns the seeds of a test whose inputs have not changed; empty if this JVM cannot remember them. */
     public static Optional<KnownSeeds> of(Subject subject) {
-        return instance instanceof SeedMemory memory && memory.build instanceof BuildInputs build
-                ? SubjectKey.of(subject).map(key -> memory.current(key, build)) : Optional.empty();
+        var memory = instance;
+        var build = memory == null ? null : memory.build;
+        return memory == null || build == null ? Optional.empty()
+                : SubjectKey.of(subject).map(key -> memory.current(key, build));
     }
 
     /** Rewritten code comes last, so that no class is loaded for a test that has changed anyway. */
@@ -86,9 +88,15 @@ public final class SeedMemory {
 
     /** Notes that the calling thread reads a file or a directory. */
     void reads(Input file) {
-        if (build instanceof BuildInputs own) {
+        var own = build;
+        if (own != null) {
             own.reads(file);
         }
+    }
+
+    private boolean runs(Input code) {
+        var own = build;
+        return own == null || own.runs(code);
     }
 
     /**
@@ -109,7 +117,9 @@ public final class SeedMemory {
 
     /** Records the versions of all inputs of the runs so far. Call it before the build ends, after which users edit files. */
     public static void settle() {
-        if (instance instanceof SeedMemory memory && memory.build instanceof BuildInputs build) {
+        var memory = instance;
+        var build = memory == null ? null : memory.build;
+        if (memory != null && build != null) {
             memory.settle(build);
         }
     }
