@@ -47,11 +47,11 @@ enum LateInput {
     static final int SEEDS = 3;
     private static final String TEST = """
             package @@;
-            class %s {
+            class NAME {
                 @dev.detsim.junit.Simulation(seeds = 3)
                 void reads(dev.detsim.Sim sim) throws Exception {
                     if (sim.seed() == 2) {
-                        org.junit.jupiter.api.Assertions.assertEquals(1, (int) (%s));
+                        org.junit.jupiter.api.Assertions.assertEquals(1, (int) (VALUE));
                     }
                 }
             }
@@ -75,7 +75,8 @@ enum LateInput {
         String directory = packageName.replace('.', '/');
         var files = new HashMap<String, String>();
         for (String test : new String[] {"OneTest", "TwoTest"}) {
-            files.put(directory + "/" + test + ".java", TEST.formatted(test, expression).replace("@@", packageName));
+            files.put(directory + "/" + test + ".java",
+                    TEST.replace("NAME", test).replace("VALUE", expression).replace("@@", packageName));
         }
         String own = (version == 2 ? text.replace("/*2", "").replace("2*/", "") : text).replace("#", "" + version);
         String declaration = "package " + packageName + ";";
