@@ -19,6 +19,7 @@ import dev.detsim.tests.verdict.JointSamples.WithTool;
 import dev.detsim.tests.verdict.JointSamples.WithoutResource;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -128,11 +129,19 @@ class OptionPairsTest {
         Path inputs = PairsTable.copyOf(home, earlier);
         var build = (column.contains(FALLBACK) ? jointBuild(second, WithTool.class) : jointBuild(second))
                 .with(column.stream().flatMap(option -> option.settings(inputs)).toList());
-        if (column.contains(SHARDS)) {
-            build.with("shard=0").run().expectStatus(0);
-            build.with("shard=1").run().expectStatus(0);
+        var builds = column.contains(SHARDS) ? List.of(build.with("shard=0"), build.with("shard=1"), build)
+                : List.of(build);
+        var results = new ArrayList<BuildResult>();
+        if (column.contains(Option.CONDITIONS)) {
+            // The gate covers all classes that a JVM has loaded, and this one has those of other tests.
+            results.addAll(Build.runInChildJvm(List.of(), builds));
+        } else {
+            for (var each : builds) {
+                results.add(each.run());
+            }
         }
-        return build.run();
+        results.subList(0, results.size() - 1).forEach(shard -> shard.expectStatus(0));
+        return results.getLast();
     }
 
     private static Set<Option> allExcept(Option first, Option... rest) {
