@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,11 +32,11 @@ public final class CustomFaults {
     private static final int PACES = 3;
     /** The share of the built-in faults that bring the next occurrence forward, so that it meets a system that has not yet noticed them. */
     private static final double SHARE_FOLLOWED = 0.25;
-    /** The share of those occurrences that get a target of the built-in fault. */
-    private static final double SHARE_ON_SAME_TARGET = 0.75;
-    /** The bounds of the nanoseconds by which they follow it. */
+    /** The bounds of the nanoseconds by which that occurrence follows. */
     private static final double LEAST_LAG = 1e6;
     private static final double MOST_LAG = 1e9;
+    /** The share of the built-in faults whose targets get all occurrences meanwhile, so that their state drifts away from that of the others. */
+    private static final double SHARE_ON_SAME_TARGET = 0.75;
     private static final long LEAST_GAP = 1_000_000;
 
     private final Clock clock;
@@ -102,11 +103,11 @@ public final class CustomFaults {
         timelines.forEach(Timeline::scheduleNext);
     }
 
-    /** Notes that a built-in fault has been injected. */
-    void follow(FaultEvent builtIn) {
+    /** Notes that a built-in fault has been injected, and lasts for some nanoseconds. */
+    void follow(FaultEvent builtIn, long duration) {
         for (Timeline timeline : timelines) {
             if (timeline instanceof Random random) {
-                random.follow(builtIn);
+                random.follow(builtIn, duration);
             }
         }
     }
@@ -133,18 +134,17 @@ public final class CustomFaults {
             this.fault = fault;
         }
 
-        abstract Optional<FaultEvent> next();
+        abstract void scheduleNext();
 
-        void scheduleNext() {
-            if (!isStopped) {
-                next().ifPresent(this::schedule);
+        /** Schedules an occurrence, which is chosen when it is due. */
+        void schedule(long at, Supplier<FaultEvent> occurrence) {
+            if (isStopped) {
+                return;
             }
-        }
-
-        void schedule(FaultEvent event) {
             cancel();
-            timer = clock.after(Math.max(0, event.at() - clock.now()), () -> {
+            timer = clock.after(Math.max(0, at - clock.now()), () -> {
                 timer = null;
+                FaultEvent event = occurrence.get();
                 SimNode target =
                         targets.stream().filter(node -> event.targets().contains(node.name())).findFirst()
                                 .orElseThrow();
@@ -172,8 +172,11 @@ public final class CustomFaults {
         }
 
         @Override
-        Optional<FaultEvent> next() {
-            return events.hasNext() ? Optional.of(events.next()) : Optional.empty();
+        void scheduleNext() {
+            if (events.hasNext()) {
+                FaultEvent event = events.next();
+                schedule(event.at(), () -> event);
+            }
         }
     }
 
@@ -182,31 +185,45 @@ public final class CustomFaults {
         private final Draws draws;
         private final long meanGap;
         private final long meanDuration;
+        /** The longest duration of an ordinary built-in fault. */
+        private final long ordinary;
+        /** The start and the end of the latest built-in fault. */
+        private long builtInStart;
+        private long builtInEnd;
+        /** The targets of the occurrences during that fault; empty for all targets. */
+        private List<String> preferred = List.of();
 
         Random(CustomFault fault, Draws draws, Faults pace) {
             super(fault);
             this.draws = draws;
             meanGap = (pace.meanQuiet().plus(pace.meanFault()).toNanos() / 2) << draws.below(PACES);
             meanDuration = fault.end().isPresent() ? pace.meanFault().toNanos() : 0;
+            ordinary = Outages.ordinary(pace);
         }
 
+        /** The gaps grow with the age of a long outage, so that its occurrences do not cost more steps than the rest of the run. */
         @Override
-        Optional<FaultEvent> next() {
-            return Optional.of(event(Math.max(LEAST_GAP, exponential(meanGap)), List.of()));
+        void scheduleNext() {
+            long now = clock.now();
+            long sparse = Math.min(exponential(Math.max(0, now - builtInStart - ordinary)), builtInEnd - now);
+            long at = now + Math.max(0, sparse) + Math.max(LEAST_GAP, exponential(meanGap));
+            schedule(at, () -> event(at, at < builtInEnd));
         }
 
-        void follow(FaultEvent builtIn) {
+        void follow(FaultEvent builtIn, long duration) {
+            builtInStart = clock.now();
+            builtInEnd = builtInStart + duration;
+            preferred = draws.chance(SHARE_ON_SAME_TARGET) ? builtIn.targets() : List.of();
             if (timer != null && draws.chance(SHARE_FOLLOWED)) {
-                schedule(event((long) draws.logUniform(LEAST_LAG, MOST_LAG),
-                        draws.chance(SHARE_ON_SAME_TARGET) ? builtIn.targets() : List.of()));
+                long at = builtInStart + (long) draws.logUniform(LEAST_LAG, MOST_LAG);
+                schedule(at, () -> event(at, true));
             }
         }
 
-        /** Chooses an occurrence on one of the {@code preferred} nodes, or on any target if there are none. */
-        private FaultEvent event(long gap, List<String> preferred) {
-            List<String> nodes = preferred.isEmpty() ? targets.stream().map(SimNode::name).toList() : preferred;
-            return FaultEvent.custom(fault.name(), nodes.get(draws.below(nodes.size())), clock.now() + gap,
-                    exponential(meanDuration));
+        private FaultEvent event(long at, boolean followsBuiltIn) {
+            List<String> nodes =
+                    followsBuiltIn && !preferred.isEmpty() ? preferred : targets.stream().map(SimNode::name).toList();
+            return FaultEvent.custom(fault.name(), nodes.get(draws.below(nodes.size())), at, exponential(meanDuration));
         }
 
         private long exponential(long mean) {
