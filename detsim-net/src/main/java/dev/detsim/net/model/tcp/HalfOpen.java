@@ -13,17 +13,19 @@ final class HalfOpen extends EventQueue.Event implements ControlBlock.Attempt {
 
     private final Handshake client;
     private final Listener listener;
+    private final Link back;
     private final ControlBlock block;
     private boolean waiting = true;
     private int retries;
 
-    HalfOpen(Handshake client, Listener listener) {
+    HalfOpen(Handshake client, Listener listener, Link back) {
         this.client = client;
         this.listener = listener;
+        this.back = back;
         ControlBlock peer = client.client;
         block = new ControlBlock(client.target(), peer.remote, peer.local, listener.settings());
-        Flow up = new Flow(peer, block, client.there, client.back, client.travel());
-        Flow down = new Flow(block, peer, client.back, client.there, client.travel());
+        Flow up = new Flow(peer, block, client.there, back, client.travel());
+        Flow down = new Flow(block, peer, back, client.there, client.travel());
         Messages.decode(up, down);
         peer.join(up, down);
         block.join(down, up);
@@ -37,7 +39,7 @@ final class HalfOpen extends EventQueue.Event implements ControlBlock.Attempt {
 
     void sendSynAck(long now) {
         client.network.queue().put(this, now + (Handshake.FIRST_TIMEOUT << retries));
-        client.send(now, client.back, client::synAckArrives);
+        client.send(now, back, client::synAckArrives);
     }
 
     /** RST has arrived: the client is no longer interested. */
@@ -63,7 +65,7 @@ final class HalfOpen extends EventQueue.Event implements ControlBlock.Attempt {
 
     @Override
     public Link there() {
-        return client.back;
+        return back;
     }
 
     @Override

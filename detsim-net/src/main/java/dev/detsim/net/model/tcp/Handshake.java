@@ -27,8 +27,8 @@ final class Handshake extends EventQueue.Event implements ControlBlock.Attempt {
     final Network network;
     final ControlBlock client;
     final Link there;
-    final Link back;
     private final @Nullable HostStack target;
+    private Link back;
     private @Nullable HalfOpen server;
     private int retries;
     private long travel;
@@ -133,12 +133,13 @@ final class Handshake extends EventQueue.Event implements ControlBlock.Attempt {
     }
 
     private void answer(long now, @Nullable Pollable socket) {
+        back = back.renewed(); // The server may have lost its power since the first SYN.
         if (client.local.equals(client.remote)) {
             connectToItself(now);
         } else if (!(socket instanceof Listener listener)) {
             send(now, back, _ -> refused());
         } else if (!listener.isFull()) {
-            server = new HalfOpen(this, listener);
+            server = new HalfOpen(this, listener, back);
             server.sendSynAck(now);
         }
     }

@@ -82,6 +82,38 @@ class HandshakeTest {
     }
 
     @Test
+    void aServerThatHasLostItsPowerMeanwhileAnswersTheNextSyn() throws ErrnoException {
+        Endpoint client = connectAcrossPowerFailure();
+        Listener listener = lab.listen(2);
+        assertThat(lab.until(Duration.ofSeconds(2), () -> lab.acceptable(listener))).isTrue();
+        lab.write(listener.accept(), "hello");
+        assertThat(lab.until(LONG, () -> lab.readable(client))).isTrue();
+        assertThat(lab.read(client)).isEqualTo("hello");
+    }
+
+    /** The earlier kernel's SYN-ACK is not repeated either. */
+    @Test
+    void aServerThatNoLongerListensAfterItsPowerFailureRefuses() throws ErrnoException {
+        Endpoint client = connectAcrossPowerFailure();
+        assertThat(lab.until(Duration.ofSeconds(2), () -> !client.isConnecting())).isTrue();
+        assertThat(client.takeError()).isEqualTo(Errno.ECONNREFUSED);
+    }
+
+    /** The server gets the first SYN, but its answer is lost. */
+    private Endpoint connectAcrossPowerFailure() throws ErrnoException {
+        lab.network.rules().latency(new Latency.Uniform(1_000_000, 1_000_000));
+        Listener listener = lab.listen(2);
+        Rule cut = lab.cutOneWay(2, 1);
+        Endpoint client = lab.connect(1, 2);
+        lab.pass(Duration.ofMillis(500));
+        lab.host(2).powerOff();
+        listener.close(lab.now);
+        lab.host(2).powerOn();
+        lab.heal(cut);
+        return client;
+    }
+
+    @Test
     void lostAnswersLeaveNoHalfOpenConnectionBehind() throws ErrnoException {
         Listener listener = lab.listen(2, 0);
         lab.cutOneWay(2, 1);
