@@ -9,6 +9,7 @@ import dev.detsim.runner.jvm.launch.ConditionLedger.Entry;
 import dev.detsim.runner.option.Settings;
 import dev.detsim.runner.run.Spread;
 import dev.detsim.runner.run.Tally;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -42,12 +43,13 @@ public final class MetConditions {
         }
     }
 
-    /** Adds the conditions of all loaded classes to the ledger. Returns a warning if no test framework reads one. */
-    public static Optional<String> require(Settings settings, Properties system) {
+    /** Adds the conditions of the loaded classes and of the tests' main code to the ledger. Returns a warning if no test framework reads one. */
+    public static Optional<String> require(Collection<Class<?>> tests, Settings settings, Properties system) {
         if (!settings.execution().requiresConditions()) {
             return Optional.empty();
         }
-        var places = AssertionPlaces.all().entrySet().stream().filter(place -> isCondition(place.getKey()))
+        var places = Stream.of(AssertionPlaces.all(), MainConditions.of(tests)).flatMap(all -> all.entrySet().stream())
+                .filter(place -> isCondition(place.getKey()))
                 .map(place -> new Entry(shown(place.getKey()),
                         place.getValue().getFileName() + ":" + place.getValue().getLineNumber(), false, 0))
                 .toList();

@@ -46,15 +46,23 @@ final class TestConditions {
     }
 
     private void collect(Member method) {
+        callsIn(method, Set.of("sometimes")).forEach((condition, place) -> {
+            places.putIfAbsent(condition, place);
+            byMethod.computeIfAbsent(method, _ -> new TreeSet<>()).add(condition);
+        });
+    }
+
+    /** Returns the first place of each constant message that a method passes to some methods of {@code Detsim}, by the name of its counter. */
+    static Map<String, StackTraceElement> callsIn(Member method, Set<String> called) {
+        var found = new TreeMap<String, StackTraceElement>();
         int line = 0;
         String message = null;
         for (var element : method.code()) {
             if (element instanceof LineNumber number) {
                 line = number.line();
             } else if (element instanceof InvokeInstruction call && message != null
-                    && isCall(call, "dev/detsim/api/Detsim", "sometimes")) {
-                places.putIfAbsent(PREFIX + message, method.at(line));
-                byMethod.computeIfAbsent(method, _ -> new TreeSet<>()).add(PREFIX + message);
+                    && called.stream().anyMatch(name -> isCall(call, "dev/detsim/api/Detsim", name))) {
+                found.putIfAbsent(call.name().stringValue() + " " + message, method.at(line));
             }
             // At a label, another path can arrive with another message.
             if (element instanceof Instruction || element instanceof LabelTarget) {
@@ -62,6 +70,7 @@ final class TestConditions {
                         && constant.constantValue() instanceof String text ? text : null;
             }
         }
+        return found;
     }
 
     private static boolean isCall(InvokeInstruction call, String owner, String name) {

@@ -32,6 +32,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -54,6 +56,7 @@ public final class SubjectRunner implements AutoCloseable {
     private final StatusConsole console;
     private final Closing closing;
     private final boolean hasBudget;
+    private final Set<Class<?>> testClasses = ConcurrentHashMap.newKeySet();
     /** Empty until the first test has started. */
     private Optional<Inputs> inputs = Optional.empty();
     private boolean hasPlainTests;
@@ -223,6 +226,7 @@ public final class SubjectRunner implements AutoCloseable {
     }
 
     Setup setUp(Subject subject, Defaults defaults, Settings own) {
+        testClasses.add(subject.type());
         if (subject.isOrdinary() && settings.plainTests().areSimulated()) {
             hasPlainTests = true;
             console.dropRepeatedWarnings();
@@ -313,7 +317,7 @@ public final class SubjectRunner implements AutoCloseable {
                 print("detsim: no simulation has reached Detsim.buggify() at " + String.join(", ", missing));
             }
             NeverHeld.last().ifPresent(this::print);
-            MetConditions.require(settings, around.system()).ifPresent(this::print);
+            MetConditions.require(testClasses, settings, around.system()).ifPresent(this::print);
             Summary.jvmWarnings().filter(_ -> hasPlainTests).forEach(this::print);
         }
         settings.execution().budget().ifPresent(budget -> resources.summary().addBudgetFactor(Check.RACES, budget,

@@ -11,6 +11,7 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Modifier;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -150,8 +151,22 @@ public final class FrameRoles {
         }
     }
 
+    /** Returns the directories with the main code of a test's module; none if the build has an unknown layout. */
+    public static List<Path> mainOutputsOf(Class<?> test) {
+        if (!hasOutput(test) || !isCompiledAsTest(test)) {
+            return List.of();
+        }
+        File output = fileOf(outputOf(test));
+        return MAIN_OUTPUT.stream().map(path -> new File(output, path)).filter(File::isDirectory)
+                .map(main -> main.toPath().normalize()).toList();
+    }
+
+    private static File fileOf(String urlPath) {
+        return new File(URLDecoder.decode(urlPath.replace("+", "%2B"), StandardCharsets.UTF_8));
+    }
+
     private static boolean hasOnlyTests(String urlPath) {
-        var output = new File(URLDecoder.decode(urlPath.replace("+", "%2B"), StandardCharsets.UTF_8));
+        File output = fileOf(urlPath);
         return isNamedForTests(output) && Stream.concat(MAIN_OUTPUT.stream().map(path -> new File(output, path)),
                 Stream.of(System.getProperty("java.class.path", "").split(File.pathSeparator)).map(File::new))
                 .anyMatch(other -> !isNamedForTests(other) && hasClasses(other, ""));

@@ -1,11 +1,7 @@
 package dev.detsim.runner.jvm.launch;
 
 import dev.detsim.runner.common.exchange.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -22,6 +18,8 @@ import java.util.stream.Collectors;
 public record ConditionLedger(List<Entry> entries) {
     /** The system property with the path of the file. */
     public static final String PROPERTY = "dev.detsim.launch.conditions";
+
+    private static final LedgerFile FILE = new LedgerFile(PROPERTY, "detsim.conditions");
 
     /**
      * What is known about a condition.
@@ -46,27 +44,14 @@ public record ConditionLedger(List<Entry> entries) {
 
     /** Appends entries to the file that the system properties name, and returns whether they name one. */
     public static boolean add(Properties system, List<Entry> entries) {
-        String file = system.getProperty(PROPERTY);
-        try {
-            if (file != null) {
-                Files.write(Path.of(file), entries.stream().map(Json::encode).toList(), StandardOpenOption.APPEND);
-            }
-            return file != null;
-        } catch (IOException e) {
-            throw new UncheckedIOException("[" + file + "]: expected a writable file for detsim.conditions", e);
-        }
+        return FILE.add(system, entries);
     }
 
     /** Reads a file and deletes it. */
     public static ConditionLedger take(Path file) {
         var byName = new TreeMap<String, Entry>();
-        try {
-            Files.readAllLines(file).stream().map(line -> Json.decode(line, Entry.class))
-                    .forEach(entry -> byName.merge(entry.name, entry, Entry::plus));
-            Files.delete(file);
-        } catch (IOException e) {
-            throw new UncheckedIOException("[" + file + "]: expected a readable file for detsim.conditions", e);
-        }
+        FILE.take(file).stream().map(line -> Json.decode(line, Entry.class))
+                .forEach(entry -> byName.merge(entry.name, entry, Entry::plus));
         return new ConditionLedger(
                 byName.values().stream().sorted(Comparator.comparing(Entry::isMet).thenComparingLong(Entry::seeds))
                         .toList());
@@ -75,7 +60,7 @@ public record ConditionLedger(List<Entry> entries) {
     /** Returns a line for each condition, with the number of seeds that have met it. */
     public String table() {
         return entries.isEmpty()
-                ? "detsim: warning: detsim.conditions has checked nothing, because no sweep has loaded a call of Detsim.sometimes or reachable"
+                ? "detsim: warning: detsim.conditions has checked nothing, because no sweep has found a call of Detsim.sometimes or reachable"
                 : entries.stream().map(entry -> "\n  " + entry.count() + ": " + entry.text())
                         .collect(Collectors.joining("", "detsim: the seeds of all tests that met each condition:", ""));
     }

@@ -1,11 +1,7 @@
 package dev.detsim.runner.jvm.launch;
 
 import dev.detsim.runner.common.exchange.Json;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -19,6 +15,7 @@ public record ProofLedger(List<Entry> entries) {
     /** The system property with the path of the file. */
     public static final String PROPERTY = "dev.detsim.launch.proof";
 
+    private static final LedgerFile FILE = new LedgerFile(PROPERTY, "detsim.prove");
     private static final int MOST_LISTED = 10;
 
     /** What a JVM knows about a failure. */
@@ -46,30 +43,12 @@ public record ProofLedger(List<Entry> entries) {
 
     /** Appends entries to the file that the system properties name, and returns whether they name one. */
     public static boolean add(Properties system, List<Entry> entries) {
-        String file = system.getProperty(PROPERTY);
-        try {
-            if (file != null) {
-                // Each line is one write, so that the lines of parallel JVMs do not mix.
-                for (var entry : entries) {
-                    Files.writeString(Path.of(file), Json.encode(entry) + "\n", StandardOpenOption.CREATE,
-                            StandardOpenOption.APPEND);
-                }
-            }
-            return file != null;
-        } catch (IOException e) {
-            throw new UncheckedIOException("[" + file + "]: expected a writable file for detsim.prove", e);
-        }
+        return FILE.add(system, entries);
     }
 
     /** Reads a file and deletes it. A missing file has no entries. */
     public static ProofLedger take(Path file) {
-        try {
-            var lines = Files.exists(file) ? Files.readAllLines(file) : List.<String>of();
-            Files.deleteIfExists(file);
-            return parse(lines);
-        } catch (IOException e) {
-            throw new UncheckedIOException("[" + file + "]: expected a readable file for detsim.prove", e);
-        }
+        return parse(FILE.take(file));
     }
 
     /** Reads the result of {@link #lines}. */

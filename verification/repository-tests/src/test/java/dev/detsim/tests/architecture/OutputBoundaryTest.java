@@ -33,7 +33,7 @@ class OutputBoundaryTest {
     private static final List<String> NO_DATA = List.of("Agents", "BuildMemory", "ChildJvm", "Connection", "DaemonLog",
             "DaemonMain", "Daemons", "Execution",
             "HashFile", "HostMain", "HostServer",
-            "MemoryLimit", "OrdinaryReplay", "ProjectJvm", "ProofLedger", "ConditionLedger", "ReplayMain",
+            "LedgerFile", "MemoryLimit", "OrdinaryReplay", "ProjectJvm", "ReplayMain",
             "SearchMemory", "SessionCheck",
             "Simulator", "SkipOption",
             "SweepDate", "SweepReplay", "TestHosts", "WorkLength");

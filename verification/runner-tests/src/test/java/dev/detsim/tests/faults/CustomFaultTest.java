@@ -105,6 +105,33 @@ class CustomFaultTest {
         return plan.lines().filter(line -> line.matches("fault (?!custom).* at .*")).toList();
     }
 
+    /** At its usual pace, each of these outages would have ten occurrences or more, on any nodes. */
+    @Tag("slow")
+    @Test
+    void aLongOutageHasFewOccurrencesAndUsuallyGetsThemAll() throws IOException {
+        var partitions = Faults.swarm().only(FaultKind.PARTITION).withLongOutages();
+        SimBody body = sim -> {
+            sim.faults(partitions, cluster(sim), CustomFault.of("snapshot", node -> log.add(node.name())));
+            Thread.sleep(200_000);
+        };
+        int outages = 0;
+        int aimedAt = 0;
+        for (int seed = 0; seed < 40; seed++) {
+            var faults = PlanText.parse(planOf(seed, body)).faults().orElseThrow();
+            for (var outage : faults.stream().filter(fault -> fault.duration() > 20e9 && fault.end() < 200e9).toList()) {
+                var during = faults.stream().filter(fault -> fault.custom().isPresent() && fault.at() > outage.at()
+                        && fault.at() < outage.end()).toList();
+                assertThat(during).as("seed %d", seed).hasSizeLessThan(30);
+                if (during.size() > 2) {
+                    outages++;
+                    aimedAt += during.stream().allMatch(fault -> fault.targets().equals(outage.targets())) ? 1 : 0;
+                }
+            }
+        }
+        assertThat(outages).isGreaterThan(15);
+        assertThat(aimedAt).isBetween(outages / 2, outages - 1);
+    }
+
     @Test
     void listedOccurrencesWaitForEachOther() throws IOException {
         var run = runPlan("fault custom remove n2 at 1s for 2s\nfault custom remove n1 at 2s for 1s\n",

@@ -2,6 +2,8 @@ package dev.detsim.tests.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -49,6 +51,25 @@ class ConditionGateTest {
         assertThat(results.get(3).expectStatus(0).console()).contains(BATCHES)
                 .containsPattern("\n  [1-9]\\d* seeds?: \\[reachable a removal]");
         assertThat(results.get(4).expectStatus(1).console()).contains("[error]", "warn or fail");
+    }
+
+    @Test
+    void mainCodeCountsEvenIfNoTestLoadsIt() throws Exception {
+        var classPath = Build.compile(home, SOURCE + """
+                class Repair { void run() { dev.detsim.api.Detsim.reachable("a repair"); } }
+                class Excluded { @Test void test() { dev.detsim.api.Detsim.reachable("another suite"); } }
+                """);
+        Path tests = Files.createDirectories(home.resolve("test-classes/sample"));
+        for (String name : List.of("Puts.class", "Removes.class", "Excluded.class")) {
+            Files.move(home.resolve("classes/sample").resolve(name), tests.resolve(name));
+        }
+
+        var result = gated("Puts", "Removes").with("all=true")
+                .runInChildJvm(List.of("-cp", tests.getParent() + File.pathSeparator + classPath.getLast()));
+
+        assertThat(result.expectStatus(1).console())
+                .contains("no test has met [reachable a repair] at Samples.java:19. With", BATCHES)
+                .doesNotContain("another suite");
     }
 
     @Test
