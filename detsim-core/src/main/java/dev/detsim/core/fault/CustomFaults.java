@@ -37,6 +37,8 @@ public final class CustomFaults {
     private static final double MOST_LAG = 1e9;
     /** The share of the built-in faults whose targets get all occurrences meanwhile, so that their state drifts away from that of the others. */
     private static final double SHARE_ON_SAME_TARGET = 0.75;
+    /** The share of the occurrences that end at once, so that the end meets what the start has left in flight. */
+    private static final double SHARE_ENDED_AT_ONCE = 0.5;
     private static final long LEAST_GAP = 1_000_000;
 
     private final Clock clock;
@@ -223,7 +225,8 @@ public final class CustomFaults {
         private FaultEvent event(long at, boolean followsBuiltIn) {
             List<String> nodes =
                     followsBuiltIn && !preferred.isEmpty() ? preferred : targets.stream().map(SimNode::name).toList();
-            return FaultEvent.custom(fault.name(), nodes.get(draws.below(nodes.size())), at, exponential(meanDuration));
+            long mean = meanDuration == 0 || draws.chance(SHARE_ENDED_AT_ONCE) ? 0 : meanDuration;
+            return FaultEvent.custom(fault.name(), nodes.get(draws.below(nodes.size())), at, exponential(mean));
         }
 
         private long exponential(long mean) {

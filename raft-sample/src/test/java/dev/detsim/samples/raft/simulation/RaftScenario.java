@@ -48,10 +48,24 @@ final class RaftScenario {
 
     /** Takes a server out of the cluster, and adds it again. Servers are numbered from 1. */
     private static CustomFault removal(SimulatedCluster cluster, RaftClient operator) {
-        return CustomFault.of("remove-server", node -> operator.removeServer(cluster.nodes().indexOf(node) + 1))
+        return CustomFault.of("remove-server", node -> remove(operator, cluster.nodes().indexOf(node) + 1))
                 .endingWith(node -> {
                     int id = cluster.nodes().indexOf(node) + 1;
                     operator.addServer(id, cluster.endpoints().get(id));
                 });
+    }
+
+    /** Retries, because a removal that fails during another fault would otherwise miss the elections that follow. */
+    private static void remove(RaftClient operator, int id) throws RaftClientException {
+        while (true) {
+            try {
+                operator.removeServer(id);
+                return;
+            } catch (RaftClientException e) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw e;
+                }
+            }
+        }
     }
 }

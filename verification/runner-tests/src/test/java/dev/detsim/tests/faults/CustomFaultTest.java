@@ -97,7 +97,8 @@ class CustomFaultTest {
             assertThat(builtInFaults(plan)).isNotEmpty().isEqualTo(builtInFaults(planOf(seed, withFaults(faults))));
             plans.append(plan);
         }
-        assertThat(plans).containsPattern("\nfault custom remove n\\d at [\\d.]+s for [\\d.]+s\n")
+        assertThat(plans).containsPattern("\nfault custom remove n\\d at [\\d.]+s for \\d\\.\\d+s\n")
+                .containsPattern("\nfault custom remove n\\d at [\\d.]+s for 0s\n")
                 .containsPattern("\nfault custom restart n\\d at [\\d.]+s for 0s\n");
     }
 
