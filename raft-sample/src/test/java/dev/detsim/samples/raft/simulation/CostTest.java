@@ -49,7 +49,7 @@ class CostTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            raft,        54787,   1537,  2829
+            raft,        52051,   1557,  2878
             idle,           56,   1174, 23155
             echo,        34284,    923,   208
             timers,      17448,    294,   152
