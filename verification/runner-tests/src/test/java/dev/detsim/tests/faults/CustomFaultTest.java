@@ -119,7 +119,8 @@ class CustomFaultTest {
         int aimedAt = 0;
         for (int seed = 0; seed < 40; seed++) {
             var faults = PlanText.parse(planOf(seed, body)).faults().orElseThrow();
-            for (var outage : faults.stream().filter(fault -> fault.duration() > 20e9 && fault.end() < 200e9).toList()) {
+            for (var outage : faults.stream().filter(fault -> fault.duration() > 20e9 && fault.end() < 200e9)
+                    .toList()) {
                 var during = faults.stream().filter(fault -> fault.custom().isPresent() && fault.at() > outage.at()
                         && fault.at() < outage.end()).toList();
                 assertThat(during).as("seed %d", seed).hasSizeLessThan(30);
