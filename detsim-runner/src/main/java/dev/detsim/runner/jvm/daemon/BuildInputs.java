@@ -58,23 +58,20 @@ final class BuildInputs {
         return keeper;
     }
 
-    /** Returns all inputs of the runs that have used these. Call it after the build's last run. */
+    /** Returns all inputs of the runs that have used these. Call it after the last of them. */
     Set<Input> complete(Set<Input> used) {
         var all = new HashSet<>(used);
         all.addAll(ofAllRuns);
         var open = new ArrayDeque<>(all);
         while (!open.isEmpty()) {
-            for (var next : reached.computeIfAbsent(open.remove(), this::reachedThrough)) {
-                if (all.add(next)) {
-                    open.add(next);
-                }
-            }
+            reachedThrough(open.remove()).filter(all::add).forEach(open::add);
         }
         return all;
     }
 
-    private List<Input> reachedThrough(Input input) {
-        return Stream.concat(versions.reachedThrough(input), ofInitializers.getOrDefault(input, Set.of()).stream())
-                .toList();
+    /** A later test of the same build can still run an initializer, so its code must not be cached. */
+    private Stream<Input> reachedThrough(Input input) {
+        return Stream.concat(reached.computeIfAbsent(input, _ -> versions.reachedThrough(input).toList()).stream(),
+                ofInitializers.getOrDefault(input, Set.of()).stream());
     }
 }

@@ -66,6 +66,29 @@ class SeedReuseTest {
                 .as(build.output()).hasSize(tests.length / 2);
     }
 
+    /** The simulation names the class first, and the plain test then initializes it, in a late seed. Their inputs are recorded separately. */
+    @Test
+    void theInitializerOfAClassThatAnotherTestHasOnlyNamedCounts() throws Exception {
+        project.options.put("plugin", "-Ddev.detsim.launch.added=agent");
+        project.options.put("all", "-Ddetsim.all=true");
+        project.addAll(LateInput.SHARED_CONSTANT_FROM_A_METHOD.files("shop", 1));
+        project.addAll(Map.of("shop/DiceTest.java", """
+                package shop;
+                class DiceTest {
+                    @org.junit.jupiter.api.Test
+                    void rolls() {
+                        assert Math.random() < 0.7 || Part.VALUE == 1;
+                    }
+                }"""));
+        String body = "if (sim.seed() < 0) { System.out.println(Part.VALUE); }";
+        buildOf(body, "DiceTest");
+        assertThat(buildOf(body, "DiceTest").output()).contains("4 " + REUSED, "9 " + REUSED);
+        project.addAll(LateInput.SHARED_CONSTANT_FROM_A_METHOD.files("shop", 2));
+
+        assertThat(buildOf(body, "DiceTest").output()).contains("running in the daemon", "rolls() FAILED")
+                .doesNotContain("-Ddetsim.seed=0");
+    }
+
     private ShopProject.Build buildOf(String body, String... options) throws IOException, InterruptedException {
         project.addAll(Map.of("shop/LateTest.java", """
                 package shop;
