@@ -78,6 +78,12 @@ public record RunResult(long seed, Optional<Throwable> failure, long steps, long
                 missingServers, status);
     }
 
+    /** Returns a copy with another status. */
+    public RunResult withStatus(RunStatus status) {
+        return new RunResult(seed, failure, steps, nanos, hash, recording, counters, leftovers, races, tests,
+                missingServers, status);
+    }
+
     /** The same run, as failed by this. */
     public RunResult failedBy(Throwable cause) {
         return withVerdicts(Optional.of(cause), tests);

@@ -4,12 +4,13 @@ import dev.detsim.agent.classfile.ApiCalls;
 import dev.detsim.agent.classfile.ClassOutline;
 import dev.detsim.agent.statics.Fingerprints;
 import dev.detsim.agent.statics.StaticsTransformer;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -25,7 +26,7 @@ final class ProjectClasses implements DetsimProject.Agent {
     /** The binary names of the project's classes that the running build has loaded. */
     private final Set<String> loaded = ConcurrentHashMap.newKeySet();
     /** Those of the class path, in the order of their numbers in {@link DetsimInputs}. */
-    private final List<String> numbered = new CopyOnWriteArrayList<>();
+    private final List<String> numbered = Collections.synchronizedList(new ArrayList<>());
     private final Map<String, Tracked> tracked = new ConcurrentHashMap<>();
     private volatile boolean hasMissedCode;
     /** Both are null in a JVM that serves only one build. */

@@ -95,8 +95,7 @@ public final class Overruns {
         if (run.status() != RunStatus.CUT_OFF || (Tally.hasFailed(run) && !Sweep.isStuck(run))) {
             return run;
         } else if (!Sweep.isStuck(run)) {
-            return new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(), run.recording(),
-                    run.counters(), run.leftovers(), run.races(), run.tests(), run.missingServers(), RunStatus.ENDED);
+            return run.withStatus(RunStatus.ENDED);
         }
         Optional<Throwable> abort = Optional.of(new TestAbortedException("the run was cut off by detsim.budget"));
         var tests = new LinkedHashMap<>(run.tests());

@@ -4,6 +4,7 @@ import dev.detsim.RunResult;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Outline;
+import dev.detsim.runner.jvm.daemon.KnownSeeds;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -16,7 +17,7 @@ import java.util.stream.Stream;
  */
 public final class Variety {
     /** A run with more events always counts as a new interleaving. */
-    private static final int MOST_EVENTS = 4096;
+    private static final int MOST_EVENTS = KnownSeeds.KEPT_EVENTS;
     /** Maximum number of interleavings that are remembered. */
     private static final int MOST_REMEMBERED = 10_000;
     /** A test repeats itself if fewer than one of so many seeds has had a new interleaving. */

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The passing runs that a daemon remembers of one test, and all inputs that any of them has used. It is thread-safe. */
 public final class KnownSeeds {
     /** Runs with more events keep only their thread switches, by which the race detector chooses seeds. */
-    private static final int KEPT_EVENTS = 4096;
+    public static final int KEPT_EVENTS = 4096;
 
     /** The number of bytes that the results of the running build may still take. */
     private final AtomicLong room;
@@ -82,9 +82,7 @@ public final class KnownSeeds {
         try {
             if (kept != null && Codec.decoded(kept.result) instanceof Message(var run)) {
                 kept.effects.run();
-                return Optional.of(new RunResult(run.seed(), run.failure(), run.steps(), run.nanos(), run.hash(),
-                        run.recording(), run.counters(), run.leftovers(), run.races(), run.tests(),
-                        run.missingServers(), RunStatus.REUSED));
+                return Optional.of(run.withStatus(RunStatus.REUSED));
             }
         } catch (IOException | ClassNotFoundException unreadable) {
             // The seed runs again.

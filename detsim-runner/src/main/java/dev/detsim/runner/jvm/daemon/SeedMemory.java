@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * and one version for all tests, so a new version drops every test that has used the old one.
  */
 public final class SeedMemory {
-    /** Maximum size of all results, in bytes. The tests that have run least recently make room. */
+    /** Maximum size of all results, in bytes. The tests that have run least recently are evicted. */
     private static final long LARGEST = Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
     /** Null unless this JVM is a daemon. */
     private static volatile @Nullable SeedMemory instance;
@@ -126,20 +126,25 @@ public final class SeedMemory {
 
     private synchronized void settle(BuildInputs own) {
         var ran = tests.values().stream().filter(seeds -> seeds.hasRuns() && !seeds.newInputs().isEmpty()).toList();
+        var isUnstable = new HashMap<Input, Boolean>();
         for (var seeds : ran) {
             var used = own.complete(seeds.newInputs());
             var numbered = new BitSet();
             used.forEach(input -> numbered.set(update(input, own.versions().of(input))));
             seeds.settle(numbered);
-            // The static fields of a shared class let one seed change the result of another.
-            if (used.stream().anyMatch(input -> input.kind() == Input.Kind.DECLARATIONS
-                    ? InputTracker.isShared(input.name()) : own.versions().hasChangedSince(input))) {
+            if (used.stream().anyMatch(input -> isUnstable.computeIfAbsent(input, _ -> isUnstable(input, own)))) {
                 seeds.forget();
             }
         }
         if (InputTracker.hasMissedCode() || !hasSameClasses.getAsBoolean()) {
             ran.forEach(KnownSeeds::forget);
         }
+    }
+
+    /** The static fields of a shared class let one seed change the result of another. */
+    private static boolean isUnstable(Input input, BuildInputs own) {
+        return input.kind() == Input.Kind.DECLARATIONS ? InputTracker.isShared(input.name())
+                : own.versions().hasChangedSince(input);
     }
 
     /** Ends a build. */
