@@ -13,8 +13,7 @@ public final class DetsimNameHooks {
     private static final long NAME = U.objectFieldOffset(Class.class, "name");
     /** The number in the name of a hidden class looks like an address, as the JDK's does. */
     private static final long ADDRESS = 0x7f00_0000_0000L;
-    /** So many lambdas of a class may be alike, until one has another's number. */
-    private static final int LIKE = 1 << 8;
+    private static final int ALIGNMENT = 1 << 8;
     private static final int SLOTS = 1 << 14;
     private static final Counters OF_JVM = new Counters();
     private static Counters ofProject = OF_JVM;
@@ -95,12 +94,11 @@ public final class DetsimNameHooks {
 
     /**
      * Names the class of a lambda. The number in it follows from what the lambda is, since the JDK makes their classes when they are first
-     * used, in whatever world that is.
+     * used, in whatever world that is. Equal method references in one class therefore share a name, as JLS 15.13.3 allows. A counter would
+     * depend on the order in which the JVM has linked them.
      */
     static void nameLambda(Class<?> type, String name, byte[] classFile) {
-        String prefix = name.replace('/', '.');
-        int content = Arrays.hashCode(classFile);
-        name(type, prefix, (content & 0xffff_ffffL) * LIKE + next(type, prefix + content));
+        name(type, name.replace('/', '.'), (Arrays.hashCode(classFile) & 0xffff_ffffL) * ALIGNMENT);
     }
 
     private static String name(Class<?> type, String prefix, long number) {

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 import dev.detsim.tests.statics.made.Late;
 import dev.detsim.tests.statics.made.MakingLoader;
 import dev.detsim.tests.statics.made.User;
+import java.lang.invoke.LambdaMetafactory;
+import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.lang.reflect.Proxy;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
@@ -78,6 +81,7 @@ class OrderTest {
         all.put("LinkedHashSet of enums", () -> new LinkedHashSet<>(List.of(Colour.values())).toString());
         all.put("IdentityHashMap of strings", () -> order(new IdentityHashMap<>(), i -> "key" + i));
         all.put("name of a lambda", () -> ((Runnable) () -> {}).getClass().getName());
+        all.put("name of a method reference that each run links", OrderTest::linkedReference);
         all.put("name of a hidden class", OrderTest::hiddenName);
         all.put("hash of a hidden class", () -> hidden(false).hashCode());
         all.put("hash of a hidden class that is initialised", () -> hidden(true).hashCode());
@@ -107,6 +111,14 @@ class OrderTest {
             String value = World.value(0, e.getValue());
             assertThat(values(e.getValue())).containsOnly(value);
         })).toList();
+    }
+
+    private static String linkedReference() throws Exception {
+        var lookup = MethodHandles.lookup();
+        var type = MethodType.methodType(void.class);
+        var site = LambdaMetafactory.metafactory(lookup, "run", MethodType.methodType(Runnable.class), type,
+                lookup.findStatic(Thread.class, "onSpinWait", type), type);
+        return MethodHandleProxies.asInterfaceInstance(Callable.class, site.getTarget()).call().getClass().getName();
     }
 
     private static List<String> values(Callable<?> source) {
