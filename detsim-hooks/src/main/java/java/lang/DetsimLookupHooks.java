@@ -1,7 +1,9 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.zip.ZipFile;
 
 /**
  * The hooks that tell a daemon which files are looked up. They do nothing in any other JVM. They also leave out the usual lookups of a
@@ -16,6 +18,8 @@ public final class DetsimLookupHooks {
     private static @Nullable Consumer<String> reads;
     private static @Nullable Consumer<String> listings;
     private static @Nullable Consumer<String> writes;
+    /** Gets the path of a jar and the name of an entry, in real mode. All worlds share the open jars of the system class loader. */
+    static @Nullable BiConsumer<String, String> entries;
 
     private DetsimLookupHooks() {
     }
@@ -75,6 +79,24 @@ public final class DetsimLookupHooks {
     /** Head of {@code UnixFileSystemProvider.newDirectoryStream}. */
     public static void directoryStream(Object provider, Object directory, Object filter) {
         tell(listings, directory);
+    }
+
+    /** Head of {@code ZipFile.getEntry}. */
+    public static void entry(ZipFile archive, @Nullable String name) {
+        BiConsumer<String, String> listener = entries;
+        if (listener != null && name != null) {
+            DetsimMode.enterReal();
+            try {
+                listener.accept(archive.getName(), name);
+            } finally {
+                DetsimMode.exitReal();
+            }
+        }
+    }
+
+    /** Head of a method that lists or counts the entries of a {@code ZipFile}. */
+    public static void allEntries(ZipFile archive) {
+        entry(archive, "");
     }
 
     private static void tell(@Nullable Consumer<String> listener, Object path) {

@@ -1,16 +1,21 @@
 package java.lang;
 
 import dev.detsim.hooks.Nullable;
+import java.io.File;
+import java.io.IOException;
 import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.ValueLayout;
 import java.lang.invoke.MethodHandle;
 import java.lang.ref.WeakReference;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.jar.JarFile;
 import jdk.internal.loader.URLClassPath;
 import jdk.internal.misc.Unsafe;
 
@@ -120,6 +125,32 @@ public final class DetsimProject {
     /** Passes the paths of the files that code reads or looks for, lists, or opens for writing. See {@link DetsimLookupHooks}. */
     public static void watchFiles(Consumer<String> reads, Consumer<String> listings, Consumer<String> writes) {
         DetsimLookupHooks.listen(reads, listings, writes);
+    }
+
+    /** Passes the path of a jar, and the name of each entry that is looked up in it. */
+    public static void watchJars(BiConsumer<String, String> reads) {
+        DetsimLookupHooks.entries = reads;
+    }
+
+    /** Replaces the open jars with these paths. The collector closes the old ones, because another thread may be loading a class. */
+    public static void reopenJars(Set<String> paths) throws IOException {
+        Unsafe unsafe = Unsafe.getUnsafe();
+        Object classPath =
+                unsafe.getReference(SYSTEM, DetsimMembers.offset("jdk.internal.loader.BuiltinClassLoader", "ucp"));
+        Object loaders = unsafe.getReference(classPath, DetsimMembers.offset("jdk.internal.loader.URLClassPath", "loaders"));
+        long jar = DetsimMembers.offset("jdk.internal.loader.URLClassPath$JarLoader", "jar");
+        for (Object each : ((List<?>) loaders).toArray()) {
+            if (DetsimMembers.type("jdk.internal.loader.URLClassPath$JarLoader").isInstance(each)
+                    && unsafe.getReference(each, jar) instanceof JarFile old && paths.contains(old.getName())) {
+                unsafe.putReferenceVolatile(each, jar,
+                        new JarFile(new File(old.getName()), true, JarFile.OPEN_READ, JarFile.runtimeVersion()));
+            }
+        }
+        unsafe.ensureClassInitialized(DetsimMembers.type("sun.net.www.protocol.jar.JarFileFactory"));
+        synchronized (DetsimMembers.value("sun.net.www.protocol.jar.JarFileFactory", "instance")) {
+            ((Map<?, ?>) DetsimMembers.value("sun.net.www.protocol.jar.JarFileFactory", "fileCache")).clear();
+            ((Map<?, ?>) DetsimMembers.value("sun.net.www.protocol.jar.JarFileFactory", "urlCache")).clear();
+        }
     }
 
     /** Passes the names of the properties that a world reads in an initializer or in one step. */

@@ -56,6 +56,7 @@ final class ProjectClasses implements DetsimProject.Agent {
     @Override
     public void begin(Set<String> own) {
         packages = Set.copyOf(own);
+        statics.beginBuild();
         if (shared == null) {
             OtherAgents.daemonHasStarted();
             notes = new LibraryNotes(DetsimClasses.gaps);

@@ -88,6 +88,11 @@ final class ClassPathFiles {
         return new Memory(classPath, places, Map.copyOf(found));
     }
 
+    /** Returns whether no jar has changed. */
+    boolean isAsBefore() {
+        return places.stream().allMatch(Place::isAsBefore);
+    }
+
     /** Whether there is more to be remembered. */
     boolean hasChanged() {
         return changed;

@@ -15,7 +15,7 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rewritten classes of applications, kept for the next JVM. For each build of the agent, there is one file for each jar's content, which all
+ * Rewritten classes of applications, kept for the next JVM. For each build of the agent, there is one file for each library's jar, which all
  * projects share, and one for the other classes of each working directory. An entry holds as long as the class file and those of the classes that
  * its rewriting depended on are the same. Each entry is appended to its {@link CacheFile} at once.
  */
@@ -149,6 +149,14 @@ public final class StaticsCache implements CacheFile.Reader {
             classPath = known;
         }
         return known;
+    }
+
+    /** Forgets what is known of the class path's jars, if one has changed. */
+    synchronized void refreshClassPath() {
+        ClassPathFiles known = classPath;
+        if (known != null && !known.isAsBefore()) {
+            classPath = null;
+        }
     }
 
     /** The number of classes. */

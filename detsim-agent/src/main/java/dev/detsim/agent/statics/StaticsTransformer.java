@@ -188,7 +188,8 @@ public final class StaticsTransformer {
     }
 
     private StaticsCache.Entry entry(Origin from, Loader known, AccessLevel level, String name, byte[] classFile) {
-        StaticsCache cache = this.cache.of(from.jar());
+        // Each edit changes an own jar, but few of its classes.
+        StaticsCache cache = this.cache.of(from.isOwn() ? "" : from.jar());
         boolean mayCallEarly = !earlyMonitors.isEmpty() && Relevance.mentions(classFile, earlyMonitors);
         String kept =
                 level.nameInCache(name) + from.part().mark() + (mayCallEarly ? "@" + earlyMonitors.hashCode() : "");
@@ -288,6 +289,11 @@ public final class StaticsTransformer {
             }
             return !hasDependedOn(isOfProject);
         }
+    }
+
+    /** Starts a build of a daemon, before which the project's own jars may have changed. */
+    public void beginBuild() {
+        cache.refreshClassPath();
     }
 
     /** Returns whether the rewriting of a class of the class path has looked for a class whose internal name matches. */

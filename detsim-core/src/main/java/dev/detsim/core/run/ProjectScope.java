@@ -3,11 +3,15 @@ package dev.detsim.core.run;
 import dev.detsim.core.build.PerBuild;
 import dev.detsim.core.secret.Secrets;
 import java.io.File;
+import java.io.IOException;
 import java.lang.ref.WeakReference;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The life of the project's classes during one build, in a JVM that may serve further builds. No simulation may run when it opens or closes. */
@@ -42,6 +46,19 @@ public final class ProjectScope {
      */
     public static void watchFiles(Consumer<String> reads, Consumer<String> listings, Consumer<String> writes) {
         DetsimProject.watchFiles(reads, listings, writes);
+    }
+
+    /**
+     * Passes on the path of a jar and the name of each entry that code looks for in it, also in a simulated process. The empty name stands for
+     * all entries.
+     */
+    public static void watchJars(BiConsumer<String, String> reads) {
+        DetsimProject.watchJars(reads);
+    }
+
+    /** Makes the system class loader read these jars anew. URLs then read all jars anew. */
+    public static void reopenJars(Set<Path> jars) throws IOException {
+        DetsimProject.reopenJars(jars.stream().map(Path::toString).collect(Collectors.toSet()));
     }
 
     /** Passes on the names of the system and security properties that a world reads for the whole JVM, in the same way. */

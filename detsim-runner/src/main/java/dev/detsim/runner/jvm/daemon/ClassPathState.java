@@ -5,6 +5,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
@@ -18,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -25,15 +27,19 @@ import java.util.zip.ZipFile;
 
 /**
  * The files that must stay as they are while a daemon lives: all of its class path, except the class files in the project's packages, and the
- * resources in directories. {@link RememberedFiles} watches those, but not while the JVM starts and looks for service providers.
+ * resources in its directories and own jars. {@link RememberedFiles} watches those, but not while the JVM starts and looks for service
+ * providers.
  */
 final class ClassPathState {
     private static final String CLASS = ".class";
+    /** The resources that the JVM reads before they can be watched, or without looking them up. */
+    private static final List<String> FIXED = List.of("META-INF/services/", "META-INF/versions/", JarFile.MANIFEST_NAME);
 
     private final List<Path> classPath;
     private final List<Path> otherFiles;
     private final Predicate<String> canReload;
     private final Set<String> ofLibraries = new HashSet<>();
+    private final Set<Path> ownJars = new HashSet<>();
     private final Set<String> packages = new TreeSet<>();
     private final Map<Path, String> versions;
     private final List<Path> classFiles = new ArrayList<>();
@@ -48,11 +54,14 @@ final class ClassPathState {
         this.classPath = classPath;
         this.otherFiles = otherFiles;
         this.canReload = canReload;
-        var ofOwnJars = new HashSet<String>();
         for (var jar : classPath.stream().filter(Files::isRegularFile).toList()) {
-            (isOwn(jar) ? ofOwnJars : ofLibraries).addAll(packagesOf(jar));
+            var own = packagesOf(jar);
+            if (!isOwn(jar)) {
+                ofLibraries.addAll(own);
+            } else if (own.isEmpty() || own.stream().anyMatch(canReload)) {
+                ownJars.add(jar);
+            }
         }
-        ofOwnJars.stream().filter(this::isOfProject).forEach(packages::add);
         versions = versions();
     }
 
@@ -91,7 +100,12 @@ final class ClassPathState {
         return packages;
     }
 
-    /** Returns the files of those classes that are in directories, as of the last comparison. */
+    /** Returns the jars of the project's modules, which may change between builds. */
+    Set<Path> ownJars() {
+        return ownJars;
+    }
+
+    /** Returns the files of the project's classes, as of the last comparison. Some are {@link JarEntries}. */
     List<Path> classFiles() {
         return classFiles;
     }
@@ -114,6 +128,8 @@ final class ClassPathState {
             if (Files.isDirectory(entry)) {
                 all.put(entry, "directory");
                 addDirectory(entry, all);
+            } else if (ownJars.contains(entry)) {
+                addJar(entry, all);
             } else {
                 all.put(entry, FileVersions.stamp(entry));
             }
@@ -125,16 +141,33 @@ final class ClassPathState {
         try (var files = Files.find(root, Integer.MAX_VALUE, (_, attributes) -> attributes.isRegularFile(),
                 FileVisitOption.FOLLOW_LINKS)) {
             for (var file : files.toList()) {
-                String name = root.relativize(file).toString().replace(File.separatorChar, '/');
-                if (isClass(name) && isOfProject(packageOf(name))) {
-                    packages.add(packageOf(name));
-                    classFiles.add(file);
-                } else if (isClass(name)) {
-                    all.put(file, FileVersions.stamp(file));
-                } else if (name.startsWith("META-INF/services/")) {
+                if (add(file, root.relativize(file).toString().replace(File.separatorChar, '/'))) {
                     all.put(file, FileVersions.content(file));
                 }
             }
         }
+    }
+
+    private void addJar(Path jar, Map<Path, String> all) {
+        try (var zip = new ZipFile(jar.toFile())) {
+            zip.stream().filter(entry -> !entry.isDirectory()).forEach(entry -> {
+                var file = Path.of(JarEntries.path(jar.toString(), entry.getName()));
+                if (add(file, entry.getName())) {
+                    all.put(file, JarEntries.version(entry));
+                }
+            });
+        } catch (IOException | InvalidPathException e) {
+            all.put(jar, "unreadable");
+        }
+    }
+
+    /** Notes a file by its resource name, and returns whether it must stay as it is. */
+    private boolean add(Path file, String name) {
+        if (isClass(name) && isOfProject(packageOf(name))) {
+            packages.add(packageOf(name));
+            classFiles.add(file);
+            return false;
+        }
+        return isClass(name) || FIXED.stream().anyMatch(name::startsWith);
     }
 }

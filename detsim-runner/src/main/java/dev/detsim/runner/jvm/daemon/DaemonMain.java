@@ -47,7 +47,7 @@ public final class DaemonMain {
     private final ClassPathState classPath;
     private final Readers readers = new Readers();
     private final SeedMemory seeds = SeedMemory.start(readers);
-    private final RememberedFiles files = RememberedFiles.watch(readers, seeds::reads);
+    private final RememberedFiles files;
     private final RememberedProperties properties = new RememberedProperties(readers::mayRemember);
     /** The start date of the latest build's worlds. Later builds keep it, because it is an input of each seed. */
     private Optional<Instant> date = Optional.empty();
@@ -62,6 +62,7 @@ public final class DaemonMain {
                 List.of(Path.of(System.getProperty("java.home"), "lib", "modules"), Path.of("").toAbsolutePath(),
                         Path.of("/etc/localtime")),
                 ProjectScope::canReload);
+        files = RememberedFiles.watch(readers, seeds::reads, classPath.ownJars());
         ProjectScope.watchProperties(properties::read);
     }
 
@@ -112,8 +113,9 @@ public final class DaemonMain {
         var settings = BuildSettings.apply(hello);
         var packages = Set.copyOf(classPath.packages());
         readers.setProject(packages);
+        ProjectScope.reopenJars(classPath.ownJars());
         var scope = ProjectScope.open(packages);
-        seeds.beginBuild(packages, () -> classPath.classFiles().stream().map(file -> file.toFile().lastModified())
+        seeds.beginBuild(packages, () -> classPath.classFiles().stream().map(FileVersions::lastModified)
                 .allMatch(written -> written != 0 && written <= start));
         HostMain.serve(server);
         writeCoverage();

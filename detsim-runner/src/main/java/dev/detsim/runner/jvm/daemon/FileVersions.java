@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
-/** Texts that differ if a file has changed. */
+/** Texts that differ if a file has changed. It can also be one of the {@link JarEntries}. */
 final class FileVersions {
     /** A larger file is compared by its date. */
     private static final long LARGEST_READ = 1 << 20;
@@ -17,7 +17,8 @@ final class FileVersions {
     }
 
     /** Returns a version that changes when a file is written or replaced. */
-    static String stamp(Path file) throws IOException {
+    static String stamp(Path path) throws IOException {
+        var file = JarEntries.jarOf(path).orElse(path);
         if (!Files.exists(file)) {
             return "absent";
         }
@@ -29,7 +30,10 @@ final class FileVersions {
     /** Returns a version that stays if a build copies the same file again. */
     static String content(Path file) {
         try {
-            if (!Files.isRegularFile(file)) {
+            var jar = JarEntries.jarOf(file);
+            if (jar.isPresent()) {
+                return JarEntries.version(jar.get(), file);
+            } else if (!Files.isRegularFile(file)) {
                 return Files.isDirectory(file) ? "directory" : Files.exists(file) ? "special" : "absent";
             } else if (Files.size(file) > LARGEST_READ) {
                 return stamp(file);
@@ -48,6 +52,17 @@ final class FileVersions {
         } catch (IOException e) {
             return "unreadable";
         }
+    }
+
+    /** Returns the time of a file's last change in epoch milliseconds, or 0 if it is absent. */
+    static long lastModified(Path file) {
+        return JarEntries.jarOf(file).orElse(file).toFile().lastModified();
+    }
+
+    /** Returns the content of a file. */
+    static byte[] read(Path file) throws IOException {
+        var jar = JarEntries.jarOf(file);
+        return jar.isPresent() ? JarEntries.read(jar.get(), file) : Files.readAllBytes(file);
     }
 
     /** Returns the length of some bytes, and two checksums. */

@@ -23,10 +23,12 @@ final class Readers {
     private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
     private static final List<Class<?>> LISTENERS =
             List.of(Readers.class, RememberedFiles.class, RememberedProperties.class);
+    /** The cache of this package is emptied before each build. */
+    private static final String JAR_URLS = "sun.net.www.protocol.jar";
     /** The JDK's packages that read a file only for their caller. */
     private static final Set<String> PASSING = Set.of("java.io", "java.net", "java.security", "java.util",
             "java.util.function", "java.util.jar", "java.util.stream", "java.util.zip", "jdk.internal.loader",
-            "jdk.internal.reflect", "jdk.internal.vm", "jdk.nio.zipfs", "sun.net.www", "sun.net.www.protocol.file");
+            "jdk.internal.reflect", "jdk.internal.vm", "jdk.nio.zipfs", "sun.net.www", "sun.net.www.protocol.file", JAR_URLS);
     /** The same, with their subpackages. */
     private static final List<String> PASSING_TREES =
             List.of("java.lang", "java.nio", "java.util.concurrent", "sun.nio", "com.sun.tools.javac");
@@ -74,6 +76,12 @@ final class Readers {
         });
     }
 
+    /** Returns whether the calling thread reads a jar for a class loader, or for a URL. */
+    boolean isOpeningJar() {
+        return STACK.walk(frames -> frames.map(StackFrame::getClassName).anyMatch(
+                name -> name.startsWith(JAR_URLS) || name.equals("jdk.internal.loader.URLClassPath$JarLoader")));
+    }
+
     /** Returns who may keep the result of the project's code that the calling thread runs outside of a simulated process. */
     Keeper keeperOfCode() {
         return STACK.walk(frames -> frames.dropWhile(frame -> !isOfProject(frame.getDeclaringClass()))
@@ -103,7 +111,7 @@ final class Readers {
     /** In a world, detsim's frames are those of the simulated disk. Outside, they read plans and write reports. */
     private Optional<Keeper> keeperOfFile(StackFrame frame, boolean isInWorld) {
         var type = frame.getDeclaringClass();
-        if (type == FileVersions.class || isLoading(frame)) {
+        if (type == FileVersions.class || type == JarEntries.class || isLoading(frame)) {
             return Optional.of(new Keeper.None());
         } else if (isOfDetsim(type)) {
             return isInWorld || isOfJdk(type) ? Optional.empty() : Optional.of(new Keeper.None());

@@ -8,9 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -28,6 +30,7 @@ final class RememberedFiles {
 
     private final List<String> ignored = new ArrayList<>(OF_THE_KERNEL);
     private final List<String> classDirectories = new ArrayList<>();
+    private final Set<String> ownJars = new HashSet<>();
     private final Readers readers;
     private final Consumer<Input> onRead;
     private final Map<Path, String> contents = new ConcurrentSkipListMap<>();
@@ -35,13 +38,19 @@ final class RememberedFiles {
     /** Tells for each written file whether it existed after the last build. */
     private final Map<Path, Boolean> outputs = new ConcurrentSkipListMap<>();
 
-    /** Creates an empty record. {@link ClassPathState} watches the jars and the class files. */
-    private RememberedFiles(Readers readers, Consumer<Input> onRead, String classPath) {
+    /** Creates an empty record. {@link ClassPathState} watches the class files, and the jars of libraries. */
+    private RememberedFiles(Readers readers, Consumer<Input> onRead, String classPath, Set<Path> own) {
         this.readers = readers;
         this.onRead = onRead;
         for (String entry : classPath.split(File.pathSeparator, -1)) {
             var file = new File(entry);
-            (file.isDirectory() ? classDirectories : ignored).addAll(List.of(file.getAbsolutePath(), realPath(file)));
+            var names = List.of(file.getAbsolutePath(), realPath(file));
+            if (own.contains(Path.of(realPath(file)))) {
+                ownJars.addAll(names);
+                names.forEach(jar -> classDirectories.add(JarEntries.root(jar)));
+            } else {
+                (file.isDirectory() ? classDirectories : ignored).addAll(names);
+            }
         }
     }
 
@@ -55,19 +64,31 @@ final class RememberedFiles {
     }
 
     /** Starts to record the lookups of this JVM. {@code onRead} gets all reads of files that can change while the daemon lives. */
-    static RememberedFiles watch(Readers readers, Consumer<Input> onRead) {
-        var files = new RememberedFiles(readers, onRead, System.getProperty("java.class.path"));
+    static RememberedFiles watch(Readers readers, Consumer<Input> onRead, Set<Path> ownJars) {
+        var files = new RememberedFiles(readers, onRead, System.getProperty("java.class.path"), ownJars);
         // The listeners also run while a class is loaded, and must then find their own classes ready.
         files.read(System.getProperty("java.home"));
         FileVersions.content(Path.of(System.getProperty("java.home"), "conf", "security", "java.security"));
         FileVersions.listing(Path.of(System.getProperty("java.home")));
+        var _ = readers.isOpeningJar();
+        files.ownJars.forEach(jar -> FileVersions.content(Path.of(JarEntries.root(jar))));
         ProjectScope.watchFiles(files::read, files::listed, files::written);
+        ProjectScope.watchJars(files::readEntry);
         return files;
     }
 
+    /** A class loader or a URL uses no more of a jar than the entries that it then looks up. */
     private void read(String name) {
-        note(name, contents, FileVersions::content);
-        passOn(Input.Kind.FILE, name);
+        if (!ownJars.contains(name) || !readers.isOpeningJar()) {
+            note(name, contents, FileVersions::content);
+            passOn(Input.Kind.FILE, name);
+        }
+    }
+
+    private void readEntry(String jar, String name) {
+        if (ownJars.contains(jar)) {
+            read(JarEntries.path(jar, name));
+        }
     }
 
     private void listed(String name) {

@@ -2,7 +2,6 @@ package dev.detsim.runner.jvm.daemon;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -48,7 +47,7 @@ final class RememberedProperties {
     /** Finds the setters of a build that has started at a time in epoch milliseconds. It may have run an older version of a newer file. */
     void endBuild(List<Path> classFiles, long start) {
         setters = findSetters(classFiles);
-        setters.replaceAll((file, text) -> file.toFile().lastModified() > start ? "" : text);
+        setters.replaceAll((file, text) -> FileVersions.lastModified(file) > start ? "" : text);
     }
 
     /** Returns why the next build could set other values. */
@@ -82,7 +81,7 @@ final class RememberedProperties {
             String stamp = FileVersions.stamp(file);
             var known = scanned.get(file);
             if (known == null || !known.stamp().equals(stamp)) {
-                String text = Files.readString(file, StandardCharsets.ISO_8859_1);
+                String text = new String(FileVersions.read(file), StandardCharsets.ISO_8859_1);
                 known = new Scanned(stamp, SETTING.stream().anyMatch(text::contains) ? text : "");
                 scanned.put(file, known);
             }

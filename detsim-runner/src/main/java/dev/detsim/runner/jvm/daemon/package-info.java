@@ -6,7 +6,7 @@
  *
  * <ol>
  * <li>A daemon serves only builds with its {@link dev.detsim.runner.jvm.launch.DaemonKey} and its {@link ClassPathState}. They differ in nothing
- * but the project's class files, the runner's options and the umask. The {@link RememberedFiles} and the
+ * but the project's class files and resources, the runner's options and the umask. The {@link RememberedFiles} and the
  * {@link RememberedProperties} must not change either.
  * <li>After a build, it drops the project's classes, and resets detsim's own state and the static fields of shared libraries such as JUnit.
  * The static fields of other libraries belong to simulated processes anyway.

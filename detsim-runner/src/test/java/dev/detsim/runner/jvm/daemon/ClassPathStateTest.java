@@ -62,11 +62,21 @@ class ClassPathStateTest {
     @CsvSource({"app/out/META-INF/services/Any, new, Any", "app/out/META-INF/services/Added, new, Added",
         "app/out/split/Patch.class, changed, Patch", "app/out/fixed/Engine.class, changed, Engine",
         "app/missing/Any.class, new, missing", "lib/1/lib.jar, new, lib.jar",
-        "module/target/module.jar, new, module.jar"})
+        "module/target/module.jar, no jar, module.jar"})
     void allElseMustStay(String file, String text, String named) throws IOException {
         write(file, text);
 
         assertThat(state.change()).get().asString().contains(named);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"module/Added.class, false", "fresh/Any.class, false", "module.properties, false", "fixed/Any.class, true",
+        "split/Any.class, true", "META-INF/services/Any, true", "META-INF/MANIFEST.MF, true"})
+    void anOwnJarCountsAsADirectory(String entry, boolean isChange) throws IOException {
+        jar("module/target/module.jar", entry);
+
+        assertThat(state.change().filter(text -> text.contains("module.jar!/" + entry))).isEqualTo(state.change());
+        assertThat(state.change().isPresent()).isEqualTo(isChange);
     }
 
     @Test

@@ -40,6 +40,10 @@ enum LateInput {
             "Part.java", "class Part { String get() { return \"version #\"; } }"),
     RESOURCE("getClass().getResourceAsStream(\"value.txt\").read() - '0'", "target/classes/@@/value.txt", "#"),
     NEW_RESOURCE("getClass().getResource(\"2.txt\") == null ? 1 : 2", "target/classes/@@/#.txt", ""),
+    SCANNED_CLASS("getClass().getResource(\"\").openConnection() instanceof java.net.JarURLConnection jar"
+            + " ? jar.getJarFile().stream().filter(entry -> entry.getName().matches(\"@@.Part.*\")).count()"
+            + " : new java.io.File(getClass().getResource(\"\").toURI()).list((_, name) -> name.startsWith(\"Part\")).length",
+            "Part.java", "class Part { /*2 class Inner {} 2*/ }"),
     FILE("new java.io.FileInputStream(\"data/@@\").read() - '0'", "data/@@", "#"),
     DIRECTORY("new java.io.File(\"lists/@@\").list().length", "lists/@@/#", "");
 

@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A daemon runs a seed again if, and only if, something that it has used has changed. */
 @Tag("slow")
@@ -47,8 +49,10 @@ class SeedReuseTest {
     }
 
     /** The first seeds stay the same, so only the record of inputs can tell the edited tests from their unchanged copies. */
-    @Test
-    void eachInputOfALateSeedCounts() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void eachInputOfALateSeedCounts(boolean isPacked) throws Exception {
+        project.isPacked = isPacked;
         write("edited", 1);
         write("same", 1);
         String[] tests = Stream.of(LateInput.values())
@@ -62,8 +66,9 @@ class SeedReuseTest {
         assertThat(build.isWarm()).as(build.output()).isTrue();
         assertThat(build.output().lines().filter(line -> line.startsWith("event reads(Sim) FAILED")))
                 .as(build.output()).hasSize(tests.length / 2);
+        // A jar lists all of its entries at once, so the two tests that scan it run again.
         assertThat(build.output().lines().filter(line -> line.endsWith("0 failed, 2 " + REUSED)))
-                .as(build.output()).hasSize(tests.length / 2);
+                .as(build.output()).hasSize(tests.length / 2 - (isPacked ? 2 : 0));
     }
 
     /** The simulation names the class first, and the plain test then initializes it, in a late seed. Their inputs are recorded separately. */
@@ -77,7 +82,7 @@ class SeedReuseTest {
                 class DiceTest {
                     @org.junit.jupiter.api.Test
                     void rolls() {
-                        assert Math.random() < 0.7 || Part.VALUE == 1;
+                        assert Math.random() < 0.3 || Part.VALUE == 1;
                     }
                 }"""));
         String body = "if (sim.seed() < 0) { System.out.println(Part.VALUE); }";
@@ -133,10 +138,16 @@ class SeedReuseTest {
     }
 
     @Test
-    void aBudgetReusesSeedsToo() throws Exception {
-        buildOf("", "-Ddetsim.budget=1m");
+    void aBudgetAndABaselineReuseSeedsUntilAnEdit() throws Exception {
+        project.write("known.txt", "");
+        project.options.put("baseline", "-Ddetsim.baseline=known.txt");
+        String body = "assert sim.seed() != 3 || Shop.GREETING.contains(\"hello\");";
+        buildOf(body, "-Ddetsim.budget=1m");
+        assertThat(buildOf(body, "-Ddetsim.budget=2m").output()).contains("4 " + REUSED, "0 failed; 4 seeds reused");
 
-        assertThat(buildOf("", "-Ddetsim.budget=2m").output()).contains("4 " + REUSED, "0 failed; 4 seeds reused");
+        project.edit("Shop.java", "hello", "bye");
+
+        assertThat(buildOf(body, "-Ddetsim.budget=2m").output()).contains("running in the daemon", "runs(Sim) FAILED");
     }
 
     @Test

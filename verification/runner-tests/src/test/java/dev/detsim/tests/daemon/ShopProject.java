@@ -44,6 +44,8 @@ final class ShopProject implements AutoCloseable {
     String setup = "";
     /** Whether later builds get the compiler and the collector of a short test. */
     boolean isTuned = true;
+    /** Whether later builds get the project in a jar, as Gradle gives a test the other modules. */
+    boolean isPacked;
 
     /** What a build has printed. */
     record Build(String output, String hashes) {
@@ -144,11 +146,18 @@ final class ShopProject implements AutoCloseable {
                 root.resolve("repository/lib/lib.jar").toString(), DEPENDENCIES);
     }
 
+    private String packedClassPath() {
+        String classes = root.resolve("target/classes").toString();
+        String jar = root.resolve("target/shop.jar").toString();
+        tool("jar", List.of("cf", jar, "-C", classes, "."));
+        return jar + classPath().substring(classes.length());
+    }
+
     /** Returns the process of a build. Each argument is a JVM option, a method of {@code ShopTest}, or a class. */
     ProcessBuilder command(String... arguments) {
         var parts = Stream.of(arguments).collect(Collectors.partitioningBy(argument -> argument.startsWith("-")));
         var jvm = AnotherJvm.of("shop.Main", requireNonNull(parts.get(false)));
-        return (isTuned ? jvm : jvm.untuned()).classPath(classPath())
+        return (isTuned ? jvm : jvm.untuned()).classPath(isPacked ? packedClassPath() : classPath())
                 .options("-ea", "--add-opens=java.base/java.lang=ALL-UNNAMED",
                         "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED")
                 .options(List.copyOf(options.values())).options(requireNonNull(parts.get(true)))
