@@ -137,7 +137,8 @@ public final class DetsimProject {
         Unsafe unsafe = Unsafe.getUnsafe();
         Object classPath =
                 unsafe.getReference(SYSTEM, DetsimMembers.offset("jdk.internal.loader.BuiltinClassLoader", "ucp"));
-        Object loaders = unsafe.getReference(classPath, DetsimMembers.offset("jdk.internal.loader.URLClassPath", "loaders"));
+        Object loaders =
+                unsafe.getReference(classPath, DetsimMembers.offset("jdk.internal.loader.URLClassPath", "loaders"));
         long jar = DetsimMembers.offset("jdk.internal.loader.URLClassPath$JarLoader", "jar");
         for (Object each : ((List<?>) loaders).toArray()) {
             if (DetsimMembers.type("jdk.internal.loader.URLClassPath$JarLoader").isInstance(each)

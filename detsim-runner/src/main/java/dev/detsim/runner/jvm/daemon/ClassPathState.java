@@ -4,13 +4,17 @@ import dev.detsim.agent.OwnClasses;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import java.security.cert.Certificate;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +37,8 @@ import java.util.zip.ZipFile;
 final class ClassPathState {
     private static final String CLASS = ".class";
     /** The resources that the JVM reads before they can be watched, or without looking them up. */
-    private static final List<String> FIXED = List.of("META-INF/services/", "META-INF/versions/", JarFile.MANIFEST_NAME);
+    private static final List<String> FIXED =
+            List.of("META-INF/services/", "META-INF/versions/", JarFile.MANIFEST_NAME);
 
     private final List<Path> classPath;
     private final List<Path> otherFiles;
@@ -42,7 +47,9 @@ final class ClassPathState {
     private final Set<Path> ownJars = new HashSet<>();
     private final Set<String> packages = new TreeSet<>();
     private final Map<Path, String> versions;
-    private final List<Path> classFiles = new ArrayList<>();
+    private final Map<Path, ProjectClassFile> classFiles = new HashMap<>();
+    /** The own jars stay open until the next comparison, for the content of their class files. */
+    private final List<ZipFile> open = new ArrayList<>();
 
     /**
      * Reads the current state.
@@ -106,7 +113,7 @@ final class ClassPathState {
     }
 
     /** Returns the files of the project's classes, as of the last comparison. Some are {@link JarEntries}. */
-    List<Path> classFiles() {
+    Map<Path, ProjectClassFile> classFiles() {
         return classFiles;
     }
 
@@ -121,6 +128,9 @@ final class ClassPathState {
     private Map<Path, String> versions() throws IOException {
         var all = new TreeMap<Path, String>();
         classFiles.clear();
+        while (!open.isEmpty()) {
+            open.removeLast().close();
+        }
         for (var file : otherFiles) {
             all.put(file, FileVersions.stamp(file));
         }
@@ -138,22 +148,28 @@ final class ClassPathState {
     }
 
     private void addDirectory(Path root, Map<Path, String> all) throws IOException {
-        try (var files = Files.find(root, Integer.MAX_VALUE, (_, attributes) -> attributes.isRegularFile(),
-                FileVisitOption.FOLLOW_LINKS)) {
-            for (var file : files.toList()) {
-                if (add(file, root.relativize(file).toString().replace(File.separatorChar, '/'))) {
+        Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                String name = root.relativize(file).toString().replace(File.separatorChar, '/');
+                if (attributes.isRegularFile() && add(file, name,
+                        new ProjectClassFile(file, FileVersions.stamp(attributes), () -> Files.newInputStream(file)))) {
                     all.put(file, FileVersions.content(file));
                 }
+                return FileVisitResult.CONTINUE;
             }
-        }
+        });
     }
 
     private void addJar(Path jar, Map<Path, String> all) {
-        try (var zip = new ZipFile(jar.toFile())) {
+        try {
+            var zip = new ZipFile(jar.toFile());
+            open.add(zip);
             zip.stream().filter(entry -> !entry.isDirectory()).forEach(entry -> {
                 var file = Path.of(JarEntries.path(jar.toString(), entry.getName()));
-                if (add(file, entry.getName())) {
-                    all.put(file, JarEntries.version(entry));
+                String version = JarEntries.version(entry);
+                if (add(file, entry.getName(), new ProjectClassFile(jar, version, () -> zip.getInputStream(entry)))) {
+                    all.put(file, version);
                 }
             });
         } catch (IOException | InvalidPathException e) {
@@ -162,10 +178,10 @@ final class ClassPathState {
     }
 
     /** Notes a file by its resource name, and returns whether it must stay as it is. */
-    private boolean add(Path file, String name) {
+    private boolean add(Path file, String name, ProjectClassFile ifClass) {
         if (isClass(name) && isOfProject(packageOf(name))) {
             packages.add(packageOf(name));
-            classFiles.add(file);
+            classFiles.put(file, ifClass);
             return false;
         }
         return isClass(name) || FIXED.stream().anyMatch(name::startsWith);

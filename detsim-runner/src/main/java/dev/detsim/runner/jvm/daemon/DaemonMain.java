@@ -115,8 +115,8 @@ public final class DaemonMain {
         readers.setProject(packages);
         ProjectScope.reopenJars(classPath.ownJars());
         var scope = ProjectScope.open(packages);
-        seeds.beginBuild(packages, () -> classPath.classFiles().stream().map(FileVersions::lastModified)
-                .allMatch(written -> written != 0 && written <= start));
+        seeds.beginBuild(packages,
+                () -> classPath.classFiles().values().stream().noneMatch(file -> file.hasChangedSince(start)));
         HostMain.serve(server);
         writeCoverage();
         if (!server.isIdle() || mustEnd(settings.change().or(ProjectScope::obstacle), hello)) {

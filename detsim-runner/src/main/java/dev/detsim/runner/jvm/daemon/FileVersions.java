@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
 
-/** Texts that differ if a file has changed. It can also be one of the {@link JarEntries}. */
+/** Texts that differ if a file has changed. {@link #content} also takes {@link JarEntries}. */
 final class FileVersions {
     /** A larger file is compared by its date. */
     private static final long LARGEST_READ = 1 << 20;
@@ -17,12 +17,12 @@ final class FileVersions {
     }
 
     /** Returns a version that changes when a file is written or replaced. */
-    static String stamp(Path path) throws IOException {
-        var file = JarEntries.jarOf(path).orElse(path);
-        if (!Files.exists(file)) {
-            return "absent";
-        }
-        var attributes = Files.readAttributes(file, BasicFileAttributes.class);
+    static String stamp(Path file) throws IOException {
+        return Files.exists(file) ? stamp(Files.readAttributes(file, BasicFileAttributes.class)) : "absent";
+    }
+
+    /** Does the same for a file whose attributes are known. */
+    static String stamp(BasicFileAttributes attributes) {
         return attributes.fileKey() + (attributes.isDirectory() ? ""
                 : " " + attributes.size() + " " + attributes.lastModifiedTime().toInstant());
     }
@@ -52,17 +52,6 @@ final class FileVersions {
         } catch (IOException e) {
             return "unreadable";
         }
-    }
-
-    /** Returns the time of a file's last change in epoch milliseconds, or 0 if it is absent. */
-    static long lastModified(Path file) {
-        return JarEntries.jarOf(file).orElse(file).toFile().lastModified();
-    }
-
-    /** Returns the content of a file. */
-    static byte[] read(Path file) throws IOException {
-        var jar = JarEntries.jarOf(file);
-        return jar.isPresent() ? JarEntries.read(jar.get(), file) : Files.readAllBytes(file);
     }
 
     /** Returns the length of some bytes, and two checksums. */

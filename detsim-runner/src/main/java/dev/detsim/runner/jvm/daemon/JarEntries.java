@@ -3,7 +3,6 @@ package dev.detsim.runner.jvm.daemon;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -65,13 +64,5 @@ final class JarEntries {
     /** Does the same for an entry of an open jar. */
     static String version(ZipEntry entry) {
         return entry.getSize() + " " + entry.getCrc();
-    }
-
-    /** Returns the content of an entry. */
-    static byte[] read(Path jar, Path entry) throws IOException {
-        try (var zip = new ZipFile(jar.toFile())) {
-            return zip.getInputStream(Optional.ofNullable(zip.getEntry(nameOf(jar, entry)))
-                    .orElseThrow(() -> new NoSuchFileException(entry.toString()))).readAllBytes();
-        }
     }
 }

@@ -28,7 +28,8 @@ final class Readers {
     /** The JDK's packages that read a file only for their caller. */
     private static final Set<String> PASSING = Set.of("java.io", "java.net", "java.security", "java.util",
             "java.util.function", "java.util.jar", "java.util.stream", "java.util.zip", "jdk.internal.loader",
-            "jdk.internal.reflect", "jdk.internal.vm", "jdk.nio.zipfs", "sun.net.www", "sun.net.www.protocol.file", JAR_URLS);
+            "jdk.internal.reflect", "jdk.internal.vm", "jdk.nio.zipfs", "sun.net.www", "sun.net.www.protocol.file",
+            JAR_URLS);
     /** The same, with their subpackages. */
     private static final List<String> PASSING_TREES =
             List.of("java.lang", "java.nio", "java.util.concurrent", "sun.nio", "com.sun.tools.javac");

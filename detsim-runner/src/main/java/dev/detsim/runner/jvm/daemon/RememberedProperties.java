@@ -1,5 +1,7 @@
 package dev.detsim.runner.jvm.daemon;
 
+import static java.util.Objects.requireNonNull;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -45,29 +47,29 @@ final class RememberedProperties {
     }
 
     /** Finds the setters of a build that has started at a time in epoch milliseconds. It may have run an older version of a newer file. */
-    void endBuild(List<Path> classFiles, long start) {
+    void endBuild(Map<Path, ProjectClassFile> classFiles, long start) {
         setters = findSetters(classFiles);
-        setters.replaceAll((file, text) -> FileVersions.lastModified(file) > start ? "" : text);
+        setters.replaceAll((file, text) -> requireNonNull(classFiles.get(file)).hasChangedSince(start) ? "" : text);
     }
 
     /** Returns why the next build could set other values. */
-    Optional<String> change(List<Path> classFiles, boolean hasSameTests) {
+    Optional<String> change(Map<Path, ProjectClassFile> classFiles, boolean hasSameTests) {
         var now = findSetters(classFiles);
         return Stream.concat(setters.keySet().stream(), now.keySet().stream())
                 .filter(file -> !hasSameTests || !setters.getOrDefault(file, "").equals(now.get(file))).findFirst()
                 .map(file -> "[" + file + "] sets a property that the JDK or a library reads only once");
     }
 
-    private Map<Path, String> findSetters(List<Path> classFiles) {
+    private Map<Path, String> findSetters(Map<Path, ProjectClassFile> classFiles) {
         var constants = names.entrySet().stream().filter(Map.Entry::getValue).map(name -> constant(name.getKey()))
                 .toList();
         var found = new TreeMap<Path, String>();
-        for (var file : constants.isEmpty() ? List.<Path>of() : classFiles) {
-            String text = textOf(file);
+        classFiles.forEach((file, classFile) -> {
+            String text = constants.isEmpty() ? "" : textOf(file, classFile);
             if (!text.isEmpty() && constants.stream().anyMatch(text::contains)) {
                 found.put(file, text);
             }
-        }
+        });
         return found;
     }
 
@@ -76,18 +78,17 @@ final class RememberedProperties {
         return "\1" + (char) (text.length() >> Byte.SIZE) + (char) (text.length() & 0xff) + text;
     }
 
-    private String textOf(Path file) {
-        try {
-            String stamp = FileVersions.stamp(file);
-            var known = scanned.get(file);
-            if (known == null || !known.stamp().equals(stamp)) {
-                String text = new String(FileVersions.read(file), StandardCharsets.ISO_8859_1);
-                known = new Scanned(stamp, SETTING.stream().anyMatch(text::contains) ? text : "");
+    private String textOf(Path file, ProjectClassFile classFile) {
+        var known = scanned.get(file);
+        if (known == null || !known.stamp().equals(classFile.version())) {
+            try (var content = classFile.content().open()) {
+                String text = new String(content.readAllBytes(), StandardCharsets.ISO_8859_1);
+                known = new Scanned(classFile.version(), SETTING.stream().anyMatch(text::contains) ? text : "");
                 scanned.put(file, known);
+            } catch (IOException deleted) {
+                return "";
             }
-            return known.text();
-        } catch (IOException deleted) {
-            return "";
         }
+        return known.text();
     }
 }

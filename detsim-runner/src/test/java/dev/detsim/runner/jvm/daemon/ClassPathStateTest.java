@@ -70,7 +70,8 @@ class ClassPathStateTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"module/Added.class, false", "fresh/Any.class, false", "module.properties, false", "fixed/Any.class, true",
+    @CsvSource({"module/Added.class, false", "fresh/Any.class, false", "module.properties, false",
+        "fixed/Any.class, true",
         "split/Any.class, true", "META-INF/services/Any, true", "META-INF/MANIFEST.MF, true"})
     void anOwnJarCountsAsADirectory(String entry, boolean isChange) throws IOException {
         jar("module/target/module.jar", entry);

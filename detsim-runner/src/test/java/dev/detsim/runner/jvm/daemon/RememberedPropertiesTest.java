@@ -6,7 +6,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,18 +20,15 @@ class RememberedPropertiesTest {
         "setProperty tls.x, setProperty tls.x y, false, false"})
     void onlyASetterOfARememberedPropertyLimitsTheDaemon(String before, String after, boolean hasSameTests,
             boolean isOutdated, @TempDir Path root) throws IOException {
-        var files = List.of(write(root, before));
         var properties = new RememberedProperties(() -> true);
         properties.read("tls");
-        properties.endBuild(files, Long.MAX_VALUE);
+        properties.endBuild(write(root, before), Long.MAX_VALUE);
 
-        write(root, after);
-
-        assertThat(properties.change(files, hasSameTests).isPresent()).isEqualTo(isOutdated);
+        assertThat(properties.change(write(root, after), hasSameTests).isPresent()).isEqualTo(isOutdated);
     }
 
     /** Writes words as the constant pool of a class file has them. */
-    private static Path write(Path root, String words) throws IOException {
+    private static Map<Path, ProjectClassFile> write(Path root, String words) throws IOException {
         var file = root.resolve("Any.class");
         try (var out = new DataOutputStream(Files.newOutputStream(file))) {
             for (String word : words.split(" ", -1)) {
@@ -39,6 +36,6 @@ class RememberedPropertiesTest {
                 out.writeUTF(word);
             }
         }
-        return file;
+        return Map.of(file, new ProjectClassFile(file, words, () -> Files.newInputStream(file)));
     }
 }
