@@ -67,8 +67,18 @@ record LimitExperiment(Runs runs, boolean isCostly) {
     Optional<String> cause() {
         return seedsWithEnoughFailures().stream().boxed()
                 .flatMap(seeds -> Stream.concat(ALL.stream().map(List::of), Stream.of(ALL))
-                        .filter(lifted -> passesWithout(lifted, seeds)).limit(1))
+                        .filter(lifted -> passesWithout(lifted, seeds)).limit(1).map(lifted -> needed(lifted, seeds)))
                 .findFirst().map(LimitExperiment::text);
+    }
+
+    /** Leaves out a limit if a failing seed passes with it. A run with the collector can fail by chance, and so make a second limit seem needed. */
+    private List<Limit> needed(List<Limit> lifted, int seeds) {
+        var needed = lifted.stream().filter(limit -> {
+            var others = lifted.stream().filter(other -> other != limit).toList();
+            return IntStream.range(0, seeds).filter(this::failsUndisturbed)
+                    .noneMatch(distance -> runs.of(distance, false, others) == Outcome.PASSED);
+        }).toList();
+        return needed.isEmpty() ? lifted : needed;
     }
 
     private OptionalInt seedsWithEnoughFailures() {

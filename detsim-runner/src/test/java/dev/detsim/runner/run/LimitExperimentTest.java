@@ -48,4 +48,14 @@ class LimitExperimentTest {
         assertThat(cause(LimitExperiment.ALL, "f", "p", "p").orElseThrow()).contains("work to take time",
                 "collector");
     }
+
+    @Test
+    void oneUnluckyRunWithTheCollectorNamesNoSecondLimit() {
+        var experiment = new LimitExperiment((distance, isDisturbed, limits) -> {
+            boolean isUnlucky = distance == 0 && !isDisturbed && limits.size() == 1;
+            return limits.contains(Limit.NO_COLLECTOR) && !isUnlucky ? Outcome.PASSED : Outcome.SAME_FAILURE;
+        }, true);
+
+        assertThat(experiment.cause().orElseThrow()).contains("collector").doesNotContain("work to take time");
+    }
 }
