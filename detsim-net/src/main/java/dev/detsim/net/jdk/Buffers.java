@@ -2,12 +2,15 @@ package dev.detsim.net.jdk;
 
 import dev.detsim.net.model.ErrnoException;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Moves bytes between a program's buffers and a file, as {@code readv} and {@code writev} do: in order, until one is not filled. */
 final class Buffers {
     private static final int END = -1;
     private static final int NOTHING_YET = -2;
     private final byte[] copy = new byte[1 << 16];
+    /** The array for the next write of a direct buffer; null during one, because a fault can stop its thread while others write. */
+    private byte @Nullable [] spare;
 
     /** Bytes left in the buffers. */
     static long remaining(ByteBuffer[] buffers, int offset, int length) {
@@ -102,18 +105,21 @@ final class Buffers {
     }
 
     private int write(OpenFile to, ByteBuffer from) throws ErrnoException {
-        byte[] bytes = copy;
-        int start = 0;
-        int length = Math.min(from.remaining(), copy.length);
-        if (from.hasArray()) {
-            bytes = from.array();
-            start = from.arrayOffset() + from.position();
-            length = from.remaining();
-        } else {
-            from.get(from.position(), copy, 0, length);
-        }
-        int n = to.tryWrite(bytes, start, length);
+        int n = from.hasArray() ? to.tryWrite(from.array(), from.arrayOffset() + from.position(), from.remaining())
+                : writeCopy(to, from);
         from.position(from.position() + n);
         return n;
+    }
+
+    private int writeCopy(OpenFile to, ByteBuffer from) throws ErrnoException {
+        byte[] bytes = spare == null ? new byte[copy.length] : spare;
+        int length = Math.min(from.remaining(), bytes.length);
+        from.get(from.position(), bytes, 0, length);
+        spare = null;
+        try {
+            return to.tryWrite(bytes, 0, length);
+        } finally {
+            spare = bytes;
+        }
     }
 }
