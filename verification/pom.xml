@@ -36,6 +36,7 @@
     <module>engines</module>
     <module>example-spring</module>
     <module>example-orders</module>
+    <module>example-grpc</module>
     <module>example-lint</module>
     <module>workloads</module>
   </modules>

@@ -26,6 +26,8 @@
     <dropwizard-metrics.version>4.2.39</dropwizard-metrics.version>
     <greenmail.version>2.1.13</greenmail.version>
     <grpc.version>1.85.1</grpc.version>
+    <!-- For GrpcTwinsTest, which needs one that is two years old. -->
+    <old-grpc.version>1.69.0</old-grpc.version>
     <hazelcast.version>5.7.0</hazelcast.version>
     <hikaricp.version>7.0.2</hikaricp.version>
     <hsqldb.version>2.7.4</hsqldb.version>
@@ -146,6 +148,7 @@
     <dependency><groupId>dev.detsim</groupId><artifactId>detsim-junit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.detsim</groupId><artifactId>test-kit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.junit.platform</groupId><artifactId>junit-platform-testkit</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>${spring-boot.version}</version><scope>test</scope></dependency>
     <dependency><groupId>cglib</groupId><artifactId>cglib</artifactId><version>${cglib.version}</version><scope>test</scope></dependency>
     <dependency><groupId>org.mockito</groupId><artifactId>mockito-core</artifactId><version>${mockito.version}</version><scope>test</scope></dependency>
@@ -164,6 +167,27 @@
             <arg>-Xlint:-path</arg>
           </compilerArgs>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>old-grpc</id>
+            <phase>process-test-classes</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-api</artifactId><version>${old-grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-core</artifactId><version>${old-grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-netty-shaded</artifactId><version>${old-grpc.version}</version></artifactItem>
+                <artifactItem><groupId>io.grpc</groupId><artifactId>grpc-util</artifactId><version>${old-grpc.version}</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/old-grpc</outputDirectory>
+              <stripVersion>true</stripVersion>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>

@@ -59,7 +59,8 @@ public enum FaultKind {
      */
     ROLLING_RESTART,
     /**
-     * HTTP/1.1 calls from or to a node get 429 or 503 before they have taken effect, or 504 afterwards. A database server aborts transactions with a
+     * HTTP/1.1 calls from or to a node get 429 or 503 before they have taken effect, or 504 afterwards. For gRPC calls, 429 is
+     * {@code RESOURCE_EXHAUSTED}, and the other two are {@code UNAVAILABLE}. A database server aborts transactions with a
      * deadlock error or a serialization failure. {@link Faults#swarm} leaves it out.
      */
     ERROR_REPLY,

@@ -29,6 +29,12 @@ public interface Network extends Traffic {
     /** The mailbox of the calling process, for messages without sockets. */
     Mailbox mailbox();
 
-    /** Ends all faults of the network at once. Connections that were reset or silenced stay so. */
+    /** Selects all calls, to hold or list them. */
+    Calls calls();
+
+    /** Selects the calls of one {@linkplain Call#method method}. */
+    Calls calls(String method);
+
+    /** Ends all faults of the network and all holds of calls at once. Connections that were reset or silenced stay so. */
     void heal();
 }

@@ -7,7 +7,9 @@ import dev.detsim.core.trace.Transfer;
 import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Link;
 import dev.detsim.net.model.Tap;
+import dev.detsim.net.protocol.Conversation;
 import dev.detsim.net.protocol.EffectProtocols;
+import dev.detsim.net.protocol.Protocols;
 import java.net.InetSocketAddress;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -16,14 +18,16 @@ import org.jspecify.annotations.Nullable;
 /** Folds what the network does into the trace of its world, and counts it. */
 final class NetworkTrace implements Tap {
     private final DriverContext context;
+    private final Protocols protocols;
     // Made when they are needed: a counter of nothing is not shown.
     private @Nullable LongConsumer segments;
     private @Nullable LongConsumer bytes;
     private @Nullable EffectProtocols effects;
     private long datagrams;
 
-    NetworkTrace(DriverContext context) {
+    NetworkTrace(DriverContext context, Protocols protocols) {
         this.context = context;
+        this.protocols = protocols;
     }
 
     @Override
@@ -94,8 +98,8 @@ final class NetworkTrace implements Tap {
     }
 
     @Override
-    public boolean wantsMessages() {
-        return context.isRecording();
+    public @Nullable Conversation newConversation() {
+        return context.isRecording() ? Conversation.open(protocols) : null;
     }
 
     @Override

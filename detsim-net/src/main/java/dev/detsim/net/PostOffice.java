@@ -7,18 +7,24 @@ import dev.detsim.core.driver.DriverContext;
 import dev.detsim.core.driver.Host;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.driver.WaitQueue;
+import dev.detsim.core.process.RealMode;
 import dev.detsim.core.trace.Kind;
 import dev.detsim.core.trace.Payload;
 import dev.detsim.core.trace.Point;
 import dev.detsim.core.trace.SystemCall;
+import dev.detsim.net.call.CallScript;
 import dev.detsim.net.jdk.OpenSockets;
 import dev.detsim.net.model.HostStack;
 import dev.detsim.net.model.Network;
+import dev.detsim.net.protocol.CallState;
+import dev.detsim.net.protocol.CallState.Route;
+import dev.detsim.net.protocol.MessageText;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -30,11 +36,15 @@ final class PostOffice {
     private final DriverContext context;
     private final Network network;
     private final OpenSockets sockets;
+    private final CallScript script;
     // By the number of the host: the mailbox of the process that runs there. Looked up, never iterated.
     private final Map<Integer, Box> boxes = new HashMap<>();
+    /** The requests that the script has seen, by their number. Looked up, never iterated. */
+    private final Map<Long, CallState> scripted = new HashMap<>();
     private long requests;
 
-    PostOffice(DriverContext context, Network network, OpenSockets sockets) {
+    PostOffice(DriverContext context, Network network, OpenSockets sockets, CallScript script) {
+        this.script = script;
         this.context = context;
         this.network = network;
         this.sockets = sockets;
@@ -54,19 +64,44 @@ final class PostOffice {
             throw new IllegalArgumentException(
                     "message to node [" + to + "]: expected the name of a node in this simulation");
         }
+        if (script.isOn()) {
+            script.pass(callOf(letter, to), letter.answered != 0, letter.message, () -> send(from, target, letter));
+        } else {
+            send(from, target, letter);
+        }
+    }
+
+    /** The answer to a request that is older than the script has only its own class as the method. */
+    private CallState callOf(Mail letter, String to) {
+        String method = letter.message.getClass().getSimpleName();
+        if (letter.answered != 0) {
+            CallState call = scripted.computeIfAbsent(letter.answered,
+                    _ -> new CallState(new Route(to, letter.from), method, Optional.empty()));
+            call.end("OK");
+            return call;
+        }
+        var call = new CallState(new Route(letter.from, to), method, letter.deadline);
+        if (letter.request != 0) {
+            scripted.put(letter.request, call);
+        }
+        return call;
+    }
+
+    private void send(Host from, Host target, Mail letter) {
+        String summary = context.isRecording() ? RealMode.get(letter::summary) : "";
         HostStack sender = sockets.host(from);
         HostStack receiver = sockets.host(target);
         network.link(sender, new InetSocketAddress(from.address(), 0), receiver,
                 new InetSocketAddress(target.address(), 0))
-                .send(context.now(), letter.message, _ -> arrive(target, letter));
+                .send(context.now(), letter.message, summary, _ -> arrive(target, letter, summary));
         sockets.arm();
     }
 
-    private void arrive(Host target, Mail letter) {
+    private void arrive(Host target, Mail letter, String summary) {
         Box box = boxes.get(target.number());
         if (box != null && box.process.alive()) {
-            context.emit(Kind.NETWORK, target.number(),
-                    () -> new Payload.Message(false, letter.message.getClass().getSimpleName(), letter.from));
+            context.emit(Kind.NETWORK, target.number(), () -> new Payload.Message(false,
+                    summary.isEmpty() ? letter.message.getClass().getSimpleName() : summary, letter.from));
             if (letter.answered == 0) {
                 box.arrived.add(letter.message.getClass(), letter);
             } else if (box.asked.contains(letter.answered)) {
@@ -77,7 +112,10 @@ final class PostOffice {
     }
 
     /** {@code request} is its own number if somebody waits for an answer, {@code answered} that of the request that it answers. */
-    private record Mail(String from, Object message, long request, long answered) {
+    private record Mail(String from, Object message, long request, long answered, Optional<Duration> deadline) {
+        String summary() {
+            return MessageText.of("", message) + MessageText.deadline(deadline);
+        }
     }
 
     /** The mailbox of one process. */
@@ -96,12 +134,12 @@ final class PostOffice {
 
         @Override
         public void send(String node, Object message) {
-            send(node, message, 0, 0);
+            send(node, message, 0, 0, Optional.empty());
         }
 
-        private void send(String node, Object message, long request, long answered) {
+        private void send(String node, Object message, long request, long answered, Optional<Duration> deadline) {
             requireNonNull(message, "message [null]: expected an object, such as a record");
-            post(process.host(), node, new Mail(process.host().name(), message, request, answered));
+            post(process.host(), node, new Mail(process.host().name(), message, request, answered, deadline));
         }
 
         @Override
@@ -126,7 +164,7 @@ final class PostOffice {
             long deadline = deadline(patience);
             asked.add(number);
             try {
-                send(node, request, number, 0);
+                send(node, request, number, 0, deadline == Long.MAX_VALUE ? Optional.empty() : Optional.of(patience));
                 return type.cast(inTime(take(() -> answers.get(number), deadline), type, patience).message);
             } finally {
                 asked.remove(number);
@@ -151,7 +189,7 @@ final class PostOffice {
                 throw new IllegalArgumentException("answer to [" + request + "]: expected a request that was sent with"
                         + " Mailbox.ask; use Mailbox.send to reply to other messages");
             }
-            send(request.from(), answer, 0, request.number());
+            send(request.from(), answer, 0, request.number(), Optional.empty());
         }
 
         /** The first letter that is wanted; null if there is none until the deadline. */

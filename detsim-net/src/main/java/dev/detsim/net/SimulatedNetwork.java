@@ -2,6 +2,7 @@ package dev.detsim.net;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.detsim.Calls;
 import dev.detsim.Fault;
 import dev.detsim.Mailbox;
 import dev.detsim.Names;
@@ -14,6 +15,8 @@ import dev.detsim.core.driver.NetworkDriver;
 import dev.detsim.core.driver.Owner;
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.trace.Payload.FaultChange.Cut;
+import dev.detsim.net.call.CallProxies;
+import dev.detsim.net.call.CallScript;
 import dev.detsim.net.jdk.HostNames;
 import dev.detsim.net.jdk.OpenSockets;
 import dev.detsim.net.jdk.SimSocketImpl;
@@ -23,6 +26,7 @@ import dev.detsim.net.model.Shapes;
 import dev.detsim.net.model.rule.Latency;
 import dev.detsim.net.model.rule.LinkRules;
 import dev.detsim.net.model.rule.Rule;
+import dev.detsim.net.protocol.Protocols;
 import java.net.InetAddress;
 import java.net.SocketImpl;
 import java.net.UnknownHostException;
@@ -51,17 +55,22 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     private final SocketCalls calls;
     private final HostNames names;
     private final PostOffice post;
+    private final CallScript script;
 
     /** A network without faults for {@code context}'s world. */
     public SimulatedNetwork(DriverContext context) {
-        this(context, new Network(context::draws, new NetworkTrace(context)));
+        this(context, new Protocols(Thread.currentThread().getContextClassLoader()));
     }
 
-    private SimulatedNetwork(DriverContext context, Network network) {
-        this(context, network, new OpenSockets(context, network));
+    private SimulatedNetwork(DriverContext context, Protocols protocols) {
+        this(context, protocols, new Network(context::draws, new NetworkTrace(context, protocols)));
     }
 
-    private SimulatedNetwork(DriverContext context, Network network, OpenSockets sockets) {
+    private SimulatedNetwork(DriverContext context, Protocols protocols, Network network) {
+        this(context, protocols, network, new OpenSockets(context, network));
+    }
+
+    private SimulatedNetwork(DriverContext context, Protocols protocols, Network network, OpenSockets sockets) {
         super(new FaultsInForce(context, network, sockets), Selection.ALL, List.of());
         this.sockets = sockets;
         lines = network;
@@ -69,7 +78,9 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
         shapes = context.draws("partitions");
         calls = new SocketCalls(sockets);
         names = new HostNames(context, sockets);
-        post = new PostOffice(context, network, sockets);
+        script = new CallScript(context, sockets::arm);
+        network.proxies(new CallProxies(script, protocols));
+        post = new PostOffice(context, network, sockets, script);
     }
 
     @Override
@@ -264,8 +275,28 @@ public final class SimulatedNetwork extends PickedTraffic implements NetworkDriv
     }
 
     @Override
+    public Calls calls() {
+        return script.select(null);
+    }
+
+    @Override
+    public Calls calls(String method) {
+        if (method == null || method.isBlank()) {
+            throw new IllegalArgumentException("method of a call [" + method
+                    + "]: expected a name such as [shop.Orders/Place] or [POST /orders]; calls() selects all methods");
+        }
+        return script.select(method);
+    }
+
+    @Override
+    public void verifyHolds() {
+        script.verify();
+    }
+
+    @Override
     public void heal() {
         faults.heal();
+        script.heal();
     }
 
     private Fault cut(String kind, Collection<? extends Node> one, Collection<? extends Node> other, boolean bothWays) {

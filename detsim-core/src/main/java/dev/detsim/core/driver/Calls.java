@@ -5,6 +5,7 @@ import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.trace.CallError;
 import dev.detsim.core.trace.CallPart;
 import dev.detsim.core.trace.SystemCall;
+import java.time.Duration;
 import java.util.Optional;
 
 /** The network's view of the faults on single calls. A call is a request on a TCP connection, and its reply. The defaults inject nothing. */
@@ -105,6 +106,10 @@ public interface Calls {
     default void hasTimeout(long nanos) {
     }
 
+    /** Notes that the running thread writes a part of a gRPC call. If that begins a call with a deadline, {@code left} is the time until then. */
+    default void writesGrpc(Optional<Duration> left) {
+    }
+
     /** Returns the nanoseconds for which {@link CallError#LATE} keeps data back. */
     default long lateness() {
         return 0;
@@ -144,7 +149,7 @@ public interface Calls {
     default void serves() {
     }
 
-    /** Describes the write whose operation is passed next. If it belongs to a call to a stub, {@code location} is its {@link CallPart#location}. */
+    /** Describes the write whose operation is passed next. {@code location} is the {@link CallPart#location} of a call to a stub, or names a gRPC call. */
     default void writes(CallPart part, String location) {
     }
 
@@ -152,7 +157,7 @@ public interface Calls {
     default void skips(Caller caller) {
     }
 
-    /** Notes that a connection has a request that is not plain HTTP/1.1. */
+    /** Notes that a connection has a request that is neither plain HTTP/1.1 nor plain gRPC. */
     default void usesOtherProtocol(Host client, Host server) {
     }
 

@@ -70,4 +70,7 @@ public interface NetworkDriver extends DetsimNetwork, Network {
 
     /** Describes the sockets that are still open on such connections. */
     List<String> broken();
+
+    /** Throws an {@link AssertionError} if a {@link dev.detsim.CallHold} has never had a message. */
+    void verifyHolds();
 }

@@ -70,7 +70,7 @@ final class FaultDescriptions {
         ErrorReply error = ErrorReply.numbered(fault.strength());
         String which = fault.isTimed() ? "each" : "one";
         return error.isHttp()
-                ? which + " HTTP call from or to " + node + " gets " + error.text()
+                ? which + " HTTP or gRPC call from or to " + node + " gets " + error.text()
                         + (error == ErrorReply.GATEWAY_TIMEOUT ? " after it has taken effect" : "") + lasts
                 : node + " aborts " + which + " transaction with " + error.text() + lasts;
     }

@@ -165,6 +165,9 @@ final class WorldSim implements Sim {
     /** Ends a test body that has not thrown. */
     void end() {
         CustomFaults.checkListed(world.options.plan(), Long.MAX_VALUE, customNames);
+        if (world.drivers.network() != null) {
+            world.drivers.network().verifyHolds();
+        }
         finishFaults();
         world.effects.awaitRestart();
         world.uncaught.awaitStops(this::endFaults, world.effects::pauseUntil);

@@ -4,9 +4,9 @@ package dev.detsim.core.trace;
 public enum CallPart {
     /** Any other operation. */
     OTHER,
-    /** The start of an HTTP/1.1 request. */
+    /** The start of an HTTP/1.1 request or of a gRPC call. */
     HTTP_REQUEST,
-    /** The start of an HTTP/1.1 request of the application to a stub. */
+    /** The same, from the application to a stub. */
     STUB_HTTP_REQUEST,
     /** A request of the application to a stub in another protocol. */
     STUB_REQUEST,

@@ -7,8 +7,11 @@ import dev.detsim.core.driver.Owner;
 import dev.detsim.core.plan.ErrorReply;
 import dev.detsim.core.trace.CallPart;
 import dev.detsim.core.trace.Omission;
+import dev.detsim.net.call.CallProxy;
 import dev.detsim.net.model.tcp.Endpoint;
+import dev.detsim.net.protocol.GrpcCalls;
 import dev.detsim.net.protocol.HttpRequest;
+import dev.detsim.net.protocol.Protocol.Side;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
@@ -60,7 +63,7 @@ final class CallTracker {
         }
     }
 
-    /** Passes the operations before a write, at which faults are injected. Returns the error for the request that it begins, if there is one. */
+    /** Passes the operations before a write, at which faults are injected. Returns the error for the HTTP/1.1 request that it begins, if any. */
     Optional<ErrorReply> beforeWrite(byte[] bytes, int offset, int length) {
         boolean isRequestLine = !isServer && HttpRequest.begins(bytes, offset, length);
         boolean isMessage = length > 0 && !(isServer && HttpRequest.isContinue(bytes, offset, length));
@@ -72,25 +75,37 @@ final class CallTracker {
             isHttp = isServer ? HttpRequest.isResponse(bytes, offset, length) : isRequestLine && !isPipelined;
         }
         boolean isHttpRequest = isStart && isHttp && !isServer;
+        CallProxy grpc = end.grpcProxy(bytes, offset, length);
+        GrpcCalls.Write rpc = grpc == null ? null
+                : grpc.peek(isServer ? Side.SERVER : Side.CLIENT, bytes, offset, length).orElse(null);
+        boolean beginsRpc = rpc != null && rpc.beginsCall();
         boolean continuesReply = isServer && isMessage && end.isEstablished();
         String caller = (isStart || continuesReply) && isWithinTest ? applicationCaller() : null;
         Host receiver = peer != null ? peer : sockets.hostAt(end.remote().getAddress());
         if (caller == null) {
             sockets.sending(process.host(), receiver, end, isServer,
-                    isHttpRequest ? CallPart.HTTP_REQUEST : CallPart.OTHER, "");
+                    isHttpRequest || beginsRpc ? CallPart.HTTP_REQUEST : CallPart.OTHER,
+                    rpc == null ? "" : describe(rpc));
         } else {
             CallPart part =
-                    isServer ? CallPart.STUB_REPLY : isHttp ? CallPart.STUB_HTTP_REQUEST : CallPart.STUB_REQUEST;
+                    isServer ? CallPart.STUB_REPLY
+                            : isHttp || beginsRpc ? CallPart.STUB_HTTP_REQUEST : CallPart.STUB_REQUEST;
             sockets.sending(process.host(), receiver, end, isServer, part, part.location(caller, isStart));
         }
         noteWrite();
-        if (isStart && !isHttp && !isServer && !hasOtherProtocol && peer != null && (!isWithinTest || caller != null)) {
+        if (isStart && !isHttp && grpc == null && !isServer && !hasOtherProtocol && peer != null
+                && (!isWithinTest || caller != null)) {
             hasOtherProtocol = true;
             calls.usesOtherProtocol(process.host(), peer);
         }
         return isHttpRequest && peer != null && end.isEstablished()
                 ? calls.takeError(process.host(), peer, end.canBeRejected())
                 : Optional.empty();
+    }
+
+    /** An event loop writes all gRPC calls with the same stack, so only their methods tell them apart. */
+    private String describe(GrpcCalls.Write rpc) {
+        return (rpc.beginsCall() ? "a call of " : isServer ? "a reply of " : "a request of ") + rpc.method();
     }
 
     private void noteWrite() {

@@ -103,12 +103,12 @@ public final class Link {
     /** Sends a datagram: {@code arrival} gets it when it arrives, perhaps never, perhaps twice. */
     public void send(long now, byte[] bytes, Arrival arrival) {
         noteSent(bytes, 0, bytes.length);
-        send(now, bytes.length, null, at -> arrival.arrive(at, bytes));
+        send(now, bytes.length, null, "", at -> arrival.arrive(at, bytes));
     }
 
-    /** Sends an object, as a datagram without a length. */
-    public void send(long now, Object message, LongConsumer arrival) {
-        send(now, 0, message, arrival);
+    /** Sends an object, as a datagram without a length. {@code content} summarizes it, and may be empty. */
+    public void send(long now, Object message, String content, LongConsumer arrival) {
+        send(now, 0, message, content, arrival);
     }
 
     private @Nullable Journey datagram(long now, int length, @Nullable Object message) {
@@ -120,7 +120,7 @@ public final class Link {
         tap.segment(way, length, now, travel, content);
     }
 
-    private void send(long now, int length, @Nullable Object message, LongConsumer arrival) {
+    private void send(long now, int length, @Nullable Object message, String content, LongConsumer arrival) {
         Journey packet = datagram(now, length, message);
         Verdict verdict = judge(packet);
         for (int i = verdict.copies(); i > 0; i--) {
@@ -131,7 +131,7 @@ public final class Link {
             }
             long datagram = tap.newDatagram();
             tap.transfers(datagram, 0, 1, false);
-            note(now, length, travel, "");
+            note(now, length, travel, content);
             tap.transferEnds();
             queue.at(now + travel, due -> arrive(due, packet != null ? packet : datagram(now, length, message), at -> {
                 tap.transfers(datagram, 0, 1, true);
@@ -140,7 +140,7 @@ public final class Link {
             }));
         }
         if (verdict.copies() == 0) {
-            note(now, length, lost(), "");
+            note(now, length, lost(), content);
         }
     }
 

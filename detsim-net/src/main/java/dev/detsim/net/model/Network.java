@@ -2,6 +2,7 @@ package dev.detsim.net.model;
 
 import dev.detsim.core.random.Draws;
 import dev.detsim.core.time.EventQueue;
+import dev.detsim.net.call.CallProxies;
 import dev.detsim.net.model.rule.LinkRules;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -25,6 +26,7 @@ public final class Network {
     // Looked up by both numbers, never iterated.
     private final Map<Long, Line> lines = new HashMap<>();
     private @Nullable Boolean shortOfMemory;
+    private @Nullable CallProxies proxies;
     private long connections;
 
     /**
@@ -50,6 +52,16 @@ public final class Network {
     /** Latency and faults. */
     public LinkRules rules() {
         return rules;
+    }
+
+    /** Returns what gives connections their proxies; null if none get one. */
+    public @Nullable CallProxies proxies() {
+        return proxies;
+    }
+
+    /** Sets what gives connections their proxies. */
+    public void proxies(CallProxies value) {
+        proxies = value;
     }
 
     /** What is still to happen. */

@@ -1,5 +1,6 @@
 package dev.detsim.net.model;
 
+import dev.detsim.net.protocol.Conversation;
 import dev.detsim.net.protocol.EffectProtocols;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -42,8 +43,10 @@ public interface Tap {
     /** A packet from {@code station} does not reach {@code peer}. */
     void lost(int station, int peer);
 
-    /** Returns whether the bytes of new connections should be decoded into messages. */
-    boolean wantsMessages();
+    /** Returns the decoder of a new connection's messages; null unless the run records them. */
+    default @Nullable Conversation newConversation() {
+        return null;
+    }
 
     /** Says which positions of a stream the events until {@link #transferEnds} send or receive. The stream of a datagram has one position. */
     default void transfers(long stream, long from, long to, boolean isArrival) {

@@ -6,7 +6,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -16,19 +15,11 @@ public final class Conversation {
     private final List<Decoder> decoders = new ArrayList<>();
     private final Direction fromClient = new Direction(Side.CLIENT);
     private final Direction fromServer = new Direction(Side.SERVER);
-    /** Whether writes are shown as plain text, which ends once a decoder reports a message. */
+    /** Whether writes are shown as plain text, which ends with the preface of HTTP/2, or once a decoder reports a message. */
     private boolean showsText;
 
     /** A message, with the position in its direction at which it counts as delivered. */
     public record Located(long position, String summary) {
-    }
-
-    /** Loaded by the first recorded connection, because a service loader opens every jar on the class path. */
-    private static final class Installed {
-        static final List<Protocol> PROTOCOLS = Stream.<Protocol>concat(Stream.of(HttpDecoder::new),
-                ServiceLoader.load(Protocol.class, Protocol.class.getClassLoader()).stream()
-                        .map(ServiceLoader.Provider::get))
-                .toList();
     }
 
     Conversation(List<Protocol> protocols, boolean showsText) {
@@ -36,14 +27,12 @@ public final class Conversation {
         protocols.forEach(protocol -> decoders.add(protocol.newDecoder()));
     }
 
-    /** Returns a conversation that tries all installed protocols. */
-    public static Conversation open() {
-        DetsimMode.enterReal();
-        try {
-            return new Conversation(Installed.PROTOCOLS, true);
-        } finally {
-            DetsimMode.exitReal();
-        }
+    /** Returns a conversation that tries the built-in and the installed protocols. */
+    public static Conversation open(Protocols protocols) {
+        return Protocols.outside(() -> new Conversation(Stream
+                .concat(Stream.<Protocol>of(HttpDecoder::new, GrpcDecoder::new), protocols.installed().stream())
+                .toList(),
+                true));
     }
 
     /** Returns the direction in which {@code sender} writes. */
@@ -70,7 +59,7 @@ public final class Conversation {
             if (length == 0 || (decoders.isEmpty() && !showsText)) {
                 return;
             }
-            DetsimMode.enterReal();
+            DetsimMode.enterOutside();
             try {
                 for (Decoder decoder : List.copyOf(decoders)) {
                     if (decoders.contains(decoder)
@@ -78,13 +67,14 @@ public final class Conversation {
                         decoders.remove(decoder);
                     }
                 }
+                showsText &= written > 0 || !FrameReader.opens(sender, bytes, offset, length);
                 if (showsText) {
                     text.summary(bytes, offset, length)
                             .ifPresent(summary -> pending.putIfAbsent(written, List.of(summary)));
                 }
                 written += length;
             } finally {
-                DetsimMode.exitReal();
+                DetsimMode.exitOutside();
             }
         }
 

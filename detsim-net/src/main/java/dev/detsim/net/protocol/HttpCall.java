@@ -68,7 +68,7 @@ final class HttpCall {
             return List.of();
         }
         String address = QUERY_STRING.matcher(target).replaceFirst("");
-        String path = AUTHORITY.matcher(address).replaceFirst("");
+        String path = pathOf(target);
         Optional<ByteBuffer> content = content();
         String text = content.map(bytes -> ISO_8859_1.decode(bytes.duplicate()).toString()).orElse("");
         var operation = !method.equals("POST") ? GraphQl.Operation.NONE
@@ -86,6 +86,11 @@ final class HttpCall {
                 .withIf(IDEMPOTENT.contains(method), Trait.REPEATABLE).withIf(content.isEmpty(), Trait.UNREADABLE);
         return content.isPresent() ? List.of(effect)
                 : List.of(effect, SideEffect.unknown("the body of " + effect.kind()));
+    }
+
+    /** Returns a request target without its host and its query. */
+    static String pathOf(String target) {
+        return AUTHORITY.matcher(QUERY_STRING.matcher(target).replaceFirst("")).replaceFirst("");
     }
 
     /** Returns the decoded body; empty if it is too large, or its encoding is unknown. */

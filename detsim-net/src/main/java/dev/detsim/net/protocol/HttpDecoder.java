@@ -62,6 +62,16 @@ final class HttpDecoder implements Protocol.Decoder {
         (sender == Side.CLIENT ? requests : responses).onBody(bodies);
     }
 
+    /** Sets the consumer of the bodies that one side sends, and the action after the last byte of each of its messages. */
+    void onMessages(Side sender, Consumer<ByteBuffer> bodies, Runnable atEnd) {
+        (sender == Side.CLIENT ? requests : responses).onMessages(bodies, atEnd);
+    }
+
+    /** Returns whether the current response ends with the connection. */
+    boolean isInEndlessResponse() {
+        return responses.isInEndlessBody();
+    }
+
     private Body request(String line, Consumer<String> summaries) {
         Matcher parts = REQUEST_LINE.matcher(line);
         if (!parts.matches()) {

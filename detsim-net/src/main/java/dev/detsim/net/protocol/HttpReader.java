@@ -32,6 +32,8 @@ final class HttpReader {
     private @Nullable Consumer<String> bodies;
     private Consumer<String> headers = _ -> {};
     private @Nullable Consumer<ByteBuffer> contents;
+    private @Nullable Runnable onEnd;
+    private boolean isInMessage;
 
     /** What a start line says about the body of its message. */
     enum Body {
@@ -66,6 +68,10 @@ final class HttpReader {
             } else {
                 read((char) Byte.toUnsignedInt(bytes.get()), summaries);
             }
+            if (onEnd != null && isInMessage && state == State.START_LINE && toSkip == 0) {
+                isInMessage = false;
+                onEnd.run();
+            }
         }
         return state != State.STOPPED;
     }
@@ -78,6 +84,17 @@ final class HttpReader {
     void onContent(Consumer<String> ofHeaders, Consumer<ByteBuffer> ofBodies) {
         headers = ofHeaders;
         contents = ofBodies;
+    }
+
+    /** Sets the consumer of all bytes of bodies, and the action after the last byte of each message. */
+    void onMessages(Consumer<ByteBuffer> ofBodies, Runnable atEnd) {
+        contents = ofBodies;
+        onEnd = atEnd;
+    }
+
+    /** Returns whether it reads a body that only the end of the connection ends. */
+    boolean isInEndlessBody() {
+        return toSkip > ENDLESS / 2;
     }
 
     private void showBody(ByteBuffer bytes, int length) {
@@ -131,6 +148,7 @@ final class HttpReader {
     private State afterStartLine(Body expected) {
         body = expected;
         isBeforeBody = true;
+        isInMessage = true;
         contentLength = UNDECLARED;
         transferEncoding = "";
         return expected == Body.NOT_HTTP ? State.STOPPED : State.HEADER;

@@ -4,10 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
- * An application protocol whose messages appear in events as one-line summaries. HTTP/1.1 is built in. To add a protocol, provide an
- * implementation through {@link java.util.ServiceLoader}.
+ * An application protocol whose messages appear in events as one-line summaries, and that {@link dev.detsim.Calls} can select. HTTP/1.1 and gRPC
+ * are built in. To add a protocol, provide an implementation through {@link java.util.ServiceLoader}.
  *
- * <p>Decoders run only in recorded runs, and outside the simulation, so they cannot change a trace hash.
+ * <p>Decoders run only in recorded runs and for a test that selects calls. They run outside the simulation, with static fields that no node has.
+ * For a hold, a summary must depend only on the bytes, and be reported at the last byte of its message. Its first word is the call's method.
  */
 public interface Protocol {
     /** Returns a decoder for one new TCP connection, which may turn out to carry another protocol. */

@@ -39,7 +39,7 @@ public final class IneffectiveFaults {
     private static final String AMONG_TARGETS = " Partitions and slow links affect only the links between the nodes"
             + " that you pass to sim.faults, so also pass the nodes that they talk to.";
     private static final String PROTOCOLS =
-            " Error replies affect only plain HTTP/1.1 calls and PostgreSQL transactions.";
+            " Error replies affect only plain HTTP/1.1 calls, plain gRPC calls and PostgreSQL transactions.";
     /** What happens to links between targets. */
     private static final Set<String> LINKS = Set.of("partition", "partition-one-way", "slow-link");
     private static final String DRAWN = CounterNames.INJECTED;

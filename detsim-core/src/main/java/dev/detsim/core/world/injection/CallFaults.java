@@ -20,6 +20,7 @@ import dev.detsim.core.trace.SystemCall;
 import dev.detsim.core.vm.SimThread;
 import dev.detsim.core.vm.Threads;
 import dev.detsim.core.world.diagnostics.RunLog;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,6 +34,7 @@ public final class CallFaults implements Calls {
     private final Threads threads;
     private final RunLog log;
     private final CallErrors errors;
+    private final ProgramTimeouts timeouts;
     private final List<Pending> pending = new ArrayList<>();
     private final Set<Route> routes = new LinkedHashSet<>();
     private final Set<Route> otherProtocols = new LinkedHashSet<>();
@@ -49,7 +51,8 @@ public final class CallFaults implements Calls {
     private record Pending(String node, ErrorReply error, boolean isSingle, BooleanSupplier isCaller) {
     }
 
-    CallFaults(Threads threads, RunLog log, CallErrors errors) {
+    CallFaults(Threads threads, RunLog log, CallErrors errors, ProgramTimeouts timeouts) {
+        this.timeouts = timeouts;
         this.errors = errors;
         this.threads = threads;
         this.log = log;
@@ -98,6 +101,15 @@ public final class CallFaults implements Calls {
         return errors.isEmpty() ? Optional.empty()
                 : errors.take(call, peer, () -> requireNonNull(threads.running()).process.host().number() != 0
                         || caller().map(Caller::isApplication).orElse(true));
+    }
+
+    @Override
+    public void writesGrpc(Optional<Duration> left) {
+        left.ifPresent(deadline -> timeouts.addDeadline(deadline.toNanos()));
+        SimThread thread = threads.running();
+        if (thread != null) {
+            timeouts.ignoreEventLoops(thread);
+        }
     }
 
     @Override
@@ -193,9 +205,9 @@ public final class CallFaults implements Calls {
         return operation == Operation.SEND || operation == Operation.REPLY ? part : CallPart.OTHER;
     }
 
-    /** Describes the current write of a call to a stub. */
-    String location() {
-        return location;
+    /** Describes the operation that is being passed if it is a write of a gRPC call or of a call to a stub; else it returns an empty text. */
+    String location(Operation operation) {
+        return operation == Operation.SEND || operation == Operation.REPLY ? location : "";
     }
 
     @Override
@@ -213,7 +225,7 @@ public final class CallFaults implements Calls {
         return routes;
     }
 
-    /** Returns the routes of the requests that were not plain HTTP/1.1. */
+    /** Returns the routes of the requests that were neither plain HTTP/1.1 nor plain gRPC. */
     public Set<Route> otherProtocols() {
         return otherProtocols;
     }

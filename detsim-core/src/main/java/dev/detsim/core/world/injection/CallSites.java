@@ -152,7 +152,7 @@ public final class CallSites {
     private @Nullable Name name(SimThread thread, Survey.Target target, SystemCall call, Operation operation,
             Supplier<String> what) {
         if (target.role() == Survey.Role.STUBS) {
-            String location = calls.part(operation).isOfStub() ? calls.location() : null;
+            String location = calls.part(operation).isOfStub() ? calls.location(operation) : null;
             return location == null ? null : new Name(Draws.key(stacks.current().id(), location),
                     () -> "the calls to " + location, calls.part(operation) == CallPart.STUB_REPLY, () -> location);
         }
@@ -162,6 +162,9 @@ public final class CallSites {
         CallStacks.Stack stack = isDependency(target) ? null : stacks.current();
         if (stack != null && !stack.frames().isEmpty()) {
             programs.add(target.node());
+            if (!calls.location(operation).isEmpty()) {
+                return grpcCall(calls.location(operation));
+            }
             return new Name(Draws.key(stack.id(), call.name()),
                     () -> call.isOfDisk() ? fileIn(what.get()) : socketsOf(stack), false,
                     () -> word(call, stack, what) + " at " + stack.frames());
@@ -184,12 +187,20 @@ public final class CallSites {
             return null;
         }
         String origin = caller.map(Calls.Caller::location).orElse("");
-        var name = new Name(Draws.key(stack.id(), "request " + origin),
+        String grpc = calls.location(Operation.REPLY);
+        var name = !grpc.isEmpty() ? grpcCall(grpc) : new Name(Draws.key(stack.id(), "request " + origin),
                 () -> origin.isEmpty() ? socketsOf(stack) : "the requests from " + origin,
                 false,
                 () -> "a request from " + (origin.isEmpty() ? stack.frames() : origin));
         requests.put(receiver.node(), name);
         return name;
+    }
+
+    /** The method of a gRPC call stands for its call site, which the stack of the writing thread does not show. */
+    private static Name grpcCall(String location) {
+        return new Name(Draws.key(0, location),
+                () -> "the calls of " + location.substring(location.lastIndexOf(' ') + 1),
+                false, () -> location);
     }
 
     /** Returns the first file in the description of a call, without its numbers. */

@@ -107,7 +107,7 @@ public final class Operations {
         Survey.Target target = isListing ? current.get(node) : null;
         if (target != null) {
             CallPart part = calls.part(operation);
-            String location = part.isOfStub() ? calls.location()
+            String location = !calls.location(operation).isEmpty() ? calls.location(operation)
                     : isLocated && target.role() != Survey.Role.STUBS ? locate(thread, operation, what.get()) : "";
             var visit = new Survey.Visit(operation, part, location);
             target.visits().add(shared.computeIfAbsent(visit, same -> same));

@@ -7,9 +7,12 @@ import dev.detsim.core.vm.SimThread;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
- * Learns the program's timeouts from its timed waits, from the first call of {@code Sim.faults} or a workload's first operation on.
+ * Learns the program's timeouts from its timed waits and the deadlines of its gRPC calls, from the first call of {@code Sim.faults} or a
+ * workload's first operation on.
  *
  * <p>A wait counts only if it ends early, which a sleep or the period of a timer does not. Many waits have a random length, or last for the rest
  * of an earlier timeout. A timeout is therefore a multiple of 10 ms that several waits have had, and more of them than have had all other lengths
@@ -26,6 +29,7 @@ public final class ProgramTimeouts {
 
     /** The waits that have ended early, by their length in steps. */
     private final Map<Long, Waits> lengths = new LinkedHashMap<>();
+    private final Set<String> eventLoopPools = new TreeSet<>();
     private boolean isLearning;
 
     /** The number of waits that are as long as a multiple of the step, and of those between it and the next. */
@@ -44,6 +48,28 @@ public final class ProgramTimeouts {
         latestOf(thread).isIgnored = true;
     }
 
+    /**
+     * Declares that a thread and the others of its pool are gRPC's event loops. They wait for the rest of whichever timer is next, so often that
+     * some lengths would look like timeouts by chance.
+     */
+    void ignoreEventLoops(SimThread thread) {
+        if (!latestOf(thread).isIgnored) {
+            ignore(thread);
+            eventLoopPools.add(poolOf(thread));
+            eventLoopPools.remove(""); // Virtual threads have no names.
+        }
+    }
+
+    /** Returns the name of a thread without the number at its end. */
+    private static String poolOf(SimThread thread) {
+        String name = thread.visible().getName();
+        int end = name.length();
+        while (end > 0 && Character.isDigit(name.charAt(end - 1))) {
+            end--;
+        }
+        return name.substring(0, end);
+    }
+
     /** Notes the timeout of a wait in the kernel that a thread is about to begin. Its timer is late, so the timer does not show the timeout. */
     public void announce(SimThread thread, long timeout, long deadline) {
         if (learnsFrom(thread)) {
@@ -60,6 +86,7 @@ public final class ProgramTimeouts {
         if (learnsFrom(thread)) {
             TimedWait wait = latestOf(thread);
             count(wait);
+            wait.isIgnored |= !eventLoopPools.isEmpty() && eventLoopPools.contains(poolOf(thread));
             // A thread that was woken too early waits for the rest of its time.
             boolean hasSameDeadline = Math.abs(timer.at() - wait.deadline) <= SLACK;
             wait.timer = wait.isIgnored || (hasSameDeadline && !wait.isAnnounced) ? null : timer;
@@ -89,17 +116,30 @@ public final class ProgramTimeouts {
         return thread.timedWait;
     }
 
+    /** Counts a call that has so many nanoseconds until its deadline. Its caller waits without a timeout, and a timer ends the call. */
+    void addDeadline(long nanos) {
+        if (isLearning) {
+            count(nanos);
+        }
+    }
+
     private void count(TimedWait wait) {
-        if (wait.timer != null && wait.timer.isCancelled() && wait.length >= STEP - SLACK && wait.length <= LONGEST) {
-            long steps = (wait.length + SLACK) / STEP;
+        if (wait.timer != null && wait.timer.isCancelled()) {
+            count(wait.length);
+        }
+        wait.timer = null;
+    }
+
+    private void count(long length) {
+        if (length >= STEP - SLACK && length <= LONGEST) {
+            long steps = (length + SLACK) / STEP;
             Waits waits = lengths.computeIfAbsent(steps, _ -> new Waits());
-            if (wait.length <= steps * STEP) {
+            if (length <= steps * STEP) {
                 waits.exact++;
             } else {
                 waits.longer++;
             }
         }
-        wait.timer = null;
     }
 
     /** Returns the timeouts so far in nanoseconds, the shortest first. */

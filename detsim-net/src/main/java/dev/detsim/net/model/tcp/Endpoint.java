@@ -1,5 +1,6 @@
 package dev.detsim.net.model.tcp;
 
+import dev.detsim.net.call.CallProxy;
 import dev.detsim.net.model.Binding;
 import dev.detsim.net.model.Check;
 import dev.detsim.net.model.Errno;
@@ -131,6 +132,12 @@ public final class Endpoint implements Pollable {
             throw new ErrnoException(Errno.EPIPE);
         }
         return block.outgoing().sender.write(now, from, offset, length);
+    }
+
+    /** Returns the proxy of its connection if the bytes, which it is about to write, may belong to gRPC; else null. */
+    public @Nullable CallProxy grpcProxy(byte[] bytes, int offset, int length) {
+        CallProxy proxy = isEstablished() ? ProxyOutlet.proxyFor(block.outgoing(), bytes, offset, length) : null;
+        return proxy != null && proxy.isGrpc() ? proxy : null;
     }
 
     /**

@@ -1,7 +1,10 @@
 package dev.detsim.net.model.tcp;
 
+import dev.detsim.net.call.CallProxy;
 import dev.detsim.net.model.Link;
 import dev.detsim.net.model.Network;
+import dev.detsim.net.protocol.Protocol.Side;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One direction of a connection: what {@code from} sends to {@code to}. A position counts the bytes since the start; FIN is one
@@ -21,6 +24,11 @@ final class Flow {
     final Messages messages = new Messages(this);
     final Receiver receiver;
     final Sender sender;
+    /** The side of {@link #from}. */
+    Side side = Side.CLIENT;
+    /** The same for both directions; null while writes go straight into the send buffer. */
+    @Nullable
+    CallProxy proxy;
 
     /** A direction in which the first segment, one of the handshake, has taken {@code travel} nanoseconds. */
     Flow(ControlBlock from, ControlBlock to, Link there, Link back, long travel) {

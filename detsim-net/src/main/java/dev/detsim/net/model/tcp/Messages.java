@@ -11,7 +11,6 @@ final class Messages {
     private final Flow flow;
     private Conversation.@Nullable Direction direction;
     private EffectProtocols.@Nullable Connection effects;
-    private Side sender = Side.CLIENT;
 
     Messages(Flow flow) {
         this.flow = flow;
@@ -21,9 +20,9 @@ final class Messages {
     static void decode(Flow fromClient, Flow fromServer) {
         fromClient.messages.effects = fromClient.network.tap().effectsOf(fromClient.to.host);
         fromServer.messages.effects = fromClient.messages.effects;
-        fromServer.messages.sender = Side.SERVER;
-        if (fromClient.network.tap().wantsMessages()) {
-            Conversation conversation = Conversation.open();
+        fromServer.side = Side.SERVER;
+        Conversation conversation = fromClient.network.tap().newConversation();
+        if (conversation != null) {
             fromClient.messages.direction = conversation.from(Side.CLIENT);
             fromServer.messages.direction = conversation.from(Side.SERVER);
         }
@@ -32,7 +31,7 @@ final class Messages {
     /** Reports the messages in bytes that the sender writes at {@code position} of the flow. */
     void written(long position, byte[] bytes, int offset, int length) {
         if (effects != null && length > 0) {
-            effects.write(sender, bytes, offset, length);
+            effects.write(flow.side, bytes, offset, length);
         }
         if (direction != null) {
             direction.write(bytes, offset, length);

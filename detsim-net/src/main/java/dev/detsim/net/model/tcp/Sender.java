@@ -1,5 +1,6 @@
 package dev.detsim.net.model.tcp;
 
+import dev.detsim.net.call.CallProxy;
 import dev.detsim.net.model.Pollable;
 
 /** The sending end of a {@link Flow}: the send buffer, the windows, and what goes into the next segment. */
@@ -15,6 +16,8 @@ final class Sender {
     private long small;
     /** Of how many segments it has heard that they are no longer under way. */
     private long heard;
+    /** Whether the process has ended its output, and whether the stream has FIN. A proxy can delay the second. */
+    private boolean isFinished;
     private boolean fin;
     private boolean stopped;
     private boolean roomWanted;
@@ -30,21 +33,41 @@ final class Sender {
     int write(long now, byte[] from, int offset, int length) {
         flow.acks.collect(now);
         int n = Math.clamp(room(), 0, length);
-        flow.bytes.put(from, offset, n);
         flow.there.noteSent(from, offset, n);
-        flow.messages.written(written, from, offset, n);
-        written += n;
         roomWanted |= n < length;
-        push(now);
+        CallProxy proxy = n == 0 ? null : ProxyOutlet.proxyFor(flow, from, offset, n);
+        if (proxy == null) {
+            append(now, from, offset, n);
+        } else {
+            proxy.write(flow.side, from, offset, n);
+        }
         return n;
     }
 
-    /** Sends FIN behind what was written. */
+    /** Adds bytes to the stream, and sends. */
+    void append(long now, byte[] from, int offset, int length) {
+        flow.bytes.put(from, offset, length);
+        flow.messages.written(written, from, offset, length);
+        written += length;
+        push(now);
+    }
+
+    /** Sends FIN behind what was written, including what a proxy holds. */
     void finish(long now) {
-        if (!fin) {
-            fin = true;
-            push(now);
+        if (!isFinished) {
+            isFinished = true;
+            if (flow.proxy == null) {
+                appendFin(now);
+            } else {
+                flow.proxy.finish(flow.side);
+            }
         }
+    }
+
+    /** Adds FIN to the stream, and sends. */
+    void appendFin(long now) {
+        fin = true;
+        push(now);
     }
 
     /** Sends nothing any more. */
@@ -152,6 +175,10 @@ final class Sender {
     }
 
     boolean finished() {
+        return isFinished;
+    }
+
+    boolean hasFin() {
         return fin;
     }
 
@@ -217,7 +244,8 @@ final class Sender {
 
     private long room() {
         int set = flow.from.settings.sendBuffer();
-        return set == TcpSettings.AUTOMATIC ? capacity() - (written - sent) : set - (written - acknowledged);
+        return (set == TcpSettings.AUTOMATIC ? capacity() - (written - sent) : set - (written - acknowledged))
+                - (flow.proxy == null ? 0 : flow.proxy.held(flow.side));
     }
 
     private int capacity() {

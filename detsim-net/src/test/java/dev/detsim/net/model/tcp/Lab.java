@@ -9,6 +9,8 @@ import dev.detsim.net.model.Network;
 import dev.detsim.net.model.Pollable;
 import dev.detsim.net.model.Tap;
 import dev.detsim.net.model.rule.Rule;
+import dev.detsim.net.protocol.Conversation;
+import dev.detsim.net.protocol.Protocols;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -186,8 +188,8 @@ final class Lab implements Tap {
     }
 
     @Override
-    public boolean wantsMessages() {
-        return true;
+    public Conversation newConversation() {
+        return Conversation.open(new Protocols(null));
     }
 
     @Override

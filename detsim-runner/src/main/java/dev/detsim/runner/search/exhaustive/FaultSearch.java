@@ -74,7 +74,7 @@ public final class FaultSearch extends FaultCaseSearch {
                                 + (survey.targets().isEmpty() ? ""
                                         : ". Calls to a stub get faults only if application code makes them")
                         : "no operation of the targets suits their fault kinds. Expected KILL or POWER_OFF, a RESET, RESET_ONE_WAY or"
-                                + " SILENT_CONNECTION of a node that uses TCP, a DISK_ERROR of a node that uses files, an ERROR_REPLY to a plain HTTP/1.1 call, or a"
+                                + " SILENT_CONNECTION of a node that uses TCP, a DISK_ERROR of a node that uses files, an ERROR_REPLY to a plain HTTP/1.1 or gRPC call, or a"
                                 + " SLOW_STATEMENT of a database server");
     }
 

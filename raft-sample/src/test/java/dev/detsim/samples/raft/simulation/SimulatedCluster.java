@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Servers of one world, each on a node and a disk of its own, with the properties that must hold for them. */
@@ -26,7 +27,7 @@ final class SimulatedCluster {
     private static final Path DATA = Path.of("/var/lib/raft");
     private final SortedMap<Integer, Endpoint> endpoints = new TreeMap<>();
     private final SafetyProperties safety = new SafetyProperties();
-    private final Timing timing;
+    private final IntFunction<Timing> timings;
     private final Limits limits;
     private final Storages storages;
     private final RaftServer[] servers;
@@ -37,8 +38,8 @@ final class SimulatedCluster {
         RaftStorage open(Path directory) throws IOException;
     }
 
-    private SimulatedCluster(Sim sim, int size, Timing timing, Limits limits, Storages storages) {
-        this.timing = timing;
+    private SimulatedCluster(Sim sim, int size, IntFunction<Timing> timings, Limits limits, Storages storages) {
+        this.timings = timings;
         this.limits = limits;
         this.storages = storages;
         servers = new RaftServer[size + 1];
@@ -50,12 +51,17 @@ final class SimulatedCluster {
 
     /** Starts a cluster with the default configuration. */
     static SimulatedCluster start(Sim sim, int size, Storages storages) {
-        return new SimulatedCluster(sim, size, Timing.DEFAULT, Limits.DEFAULT, storages).start(sim);
+        return start(sim, size, _ -> Timing.DEFAULT, Limits.DEFAULT, storages);
     }
 
     /** Starts a cluster with the size and the configuration of a shape. */
     static SimulatedCluster start(Sim sim, Shape shape, Storages storages) {
-        return new SimulatedCluster(sim, shape.servers(), shape.timing(), shape.limits(), storages).start(sim);
+        return start(sim, shape.servers(), _ -> shape.timing(), shape.limits(), storages);
+    }
+
+    /** Starts a cluster whose servers ask for their timing, by their ID, at each start. */
+    static SimulatedCluster start(Sim sim, int size, IntFunction<Timing> timings, Limits limits, Storages storages) {
+        return new SimulatedCluster(sim, size, timings, limits, storages).start(sim);
     }
 
     private SimulatedCluster start(Sim sim) {
@@ -91,7 +97,8 @@ final class SimulatedCluster {
     }
 
     private void runServer(int id) throws IOException, InterruptedException {
-        RaftConfig config = new RaftConfig(id, endpoints.get(id), new Cluster(endpoints), DATA, timing, limits);
+        RaftConfig config =
+                new RaftConfig(id, endpoints.get(id), new Cluster(endpoints), DATA, timings.apply(id), limits);
         ServerRecorder recorder = new ServerRecorder(id, storages.open(DATA), safety::report);
         try (RaftServer server = new RaftServer(config, recorder, recorder)) {
             if (servers[id] != null) {

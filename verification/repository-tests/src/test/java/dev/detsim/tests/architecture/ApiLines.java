@@ -1,5 +1,8 @@
 package dev.detsim.tests.architecture;
 
+import dev.detsim.Call;
+import dev.detsim.CallHold;
+import dev.detsim.Calls;
 import dev.detsim.Fault;
 import dev.detsim.Integration;
 import dev.detsim.Mailbox;
@@ -26,7 +29,7 @@ final class ApiLines {
     /** What only detsim implements: these may get abstract methods. So may sealed interfaces. */
     private static final Set<Class<?>> IMPLEMENTED_BY_DETSIM =
             Set.of(Sim.class, Node.class, Network.class, Traffic.class, Names.class, Mailbox.class, Fault.class,
-                    Integration.class);
+                    Integration.class, Call.class, Calls.class, CallHold.class);
 
     /** Said by the kind of the type. */
     private static final Set<String> METHODS_OF_ALL =

@@ -24,7 +24,7 @@ class ManualOnJava17Test {
     /** Libraries that this module lacks. The modules that have these tests compile them for Java 17. */
     private static final Pattern OTHER_MODULES = Pattern
             .compile(
-                    "import (org\\.(apache|springframework|testcontainers)|com\\.github|io\\.quarkus|dev\\.detsim\\.(postgres|servers))|Payments\\.class");
+                    "import (org\\.(apache|springframework|testcontainers)|com\\.github|io\\.quarkus|dev\\.detsim\\.(postgres|servers))|(Payments|SettingsServer)\\.class");
 
     private static Stream<String> blocks(Path page) {
         return JAVA_BLOCK.matcher(Repository.text(page)).results().map(block -> block.group(1));
@@ -37,7 +37,7 @@ class ManualOnJava17Test {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"threads", "clusters", "crash-recovery", "workloads", "frameworks", "containers",
+    @ValueSource(strings = {"threads", "clusters", "calls", "crash-recovery", "workloads", "frameworks", "containers",
         "postgresql", "kafka", "native-servers"})
     void aGuideStartsWithAWholeTest(String guide) {
         assertThat(blocks(Repository.ROOT.resolve("docs/guides/" + guide + ".md"))).first().asString()

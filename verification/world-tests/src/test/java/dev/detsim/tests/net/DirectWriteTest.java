@@ -12,6 +12,7 @@ import dev.detsim.core.plan.RunOptions;
 import dev.detsim.core.plan.RunPlan;
 import dev.detsim.core.run.Worlds;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -24,8 +25,12 @@ import org.junit.jupiter.api.Test;
 class DirectWriteTest {
     private static final int WRITES = 20;
 
+    private static SocketChannel connect(int port) throws IOException {
+        return SocketChannel.open(new InetSocketAddress(InetAddress.getAllByName("test")[0], port));
+    }
+
     private static void write(int port, byte value) throws IOException {
-        try (var channel = SocketChannel.open(new InetSocketAddress("test", port))) {
+        try (var channel = connect(port)) {
             for (int i = 0; i < WRITES; i++) {
                 channel.write(ByteBuffer.allocateDirect(1).put(0, value));
             }
@@ -38,7 +43,7 @@ class DirectWriteTest {
             sim.faults(Faults.swarm().only(FaultKind.PAUSE), List.of(a));
             a.start();
             sim.node("b").main(() -> {
-                try (var channel = SocketChannel.open(new InetSocketAddress("test", 2))) {
+                try (var channel = connect(2)) {
                     while (true) {
                         channel.write(ByteBuffer.allocateDirect(1));
                         Thread.sleep(10);
@@ -55,7 +60,8 @@ class DirectWriteTest {
     void theWritesOfOtherThreadsDoNotReplaceThoseBytes() {
         for (int operation = 1; operation < 12; operation++) {
             var stall = FaultEvent.beforeOperation(CallFault.STALL, "a", operation, 100_000_000);
-            assertThat(Worlds.run(RunOptions.of(RunPlan.of(0).struck(List.of(stall))), DirectWriteTest::twoWriters).failure())
+            assertThat(Worlds.run(RunOptions.of(RunPlan.of(0).struck(List.of(stall))), DirectWriteTest::twoWriters)
+                    .failure())
                     .as("a stall before operation %d", operation).isEmpty();
         }
     }
