@@ -16,7 +16,7 @@
   <properties>
     <groups>${slowModule.groups}</groups>
     <maven.compiler.release>17</maven.compiler.release>
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
   </properties>
 
   <dependencies>

@@ -25,7 +25,7 @@
     <derby.version>10.17.1.0</derby.version>
     <dropwizard-metrics.version>4.2.39</dropwizard-metrics.version>
     <greenmail.version>2.1.13</greenmail.version>
-    <grpc.version>1.85.1</grpc.version>
+    <grpc.version>1.86.0</grpc.version>
     <!-- For GrpcTwinsTest, which needs one that is two years old. -->
     <old-grpc.version>1.69.0</old-grpc.version>
     <hazelcast.version>5.7.0</hazelcast.version>
