@@ -161,7 +161,8 @@ final class ClassPathState {
         });
     }
 
-    private void addJar(Path jar, Map<Path, String> all) {
+    /** A jar must stay as it is if it cannot be read, or has a name that this locale cannot put into a path. */
+    private void addJar(Path jar, Map<Path, String> all) throws IOException {
         try {
             var zip = new ZipFile(jar.toFile());
             open.add(zip);
@@ -173,7 +174,7 @@ final class ClassPathState {
                 }
             });
         } catch (IOException | InvalidPathException e) {
-            all.put(jar, "unreadable");
+            all.put(jar, FileVersions.stamp(jar));
         }
     }
 

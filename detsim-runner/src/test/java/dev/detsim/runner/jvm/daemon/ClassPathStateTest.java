@@ -81,6 +81,14 @@ class ClassPathStateTest {
     }
 
     @Test
+    void anOwnJarWithANameThatIsNoPathMustStay() throws IOException {
+        state = new ClassPathState(List.of(jar("module/target/module.jar", "module/\0.class")), List.of(), _ -> true);
+        jar("module/target/module.jar", "module/\0Other.class");
+
+        assertThat(state.change()).get().asString().contains("module.jar");
+    }
+
+    @Test
     void aNewPackageJoinsTheProject() throws IOException {
         write("app/out/fresh/Any.class", "new");
 
